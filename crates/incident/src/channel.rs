@@ -85,6 +85,11 @@ impl World {
         self.post_at(time, Topic::Complaint { harm, effect, customer, operation_id, amount, others: 0 });
     }
 
+    /// Whether support has posted a complaint.
+    pub(crate) fn has_complaint(&self) -> bool {
+        self.posts.iter().any(|(time, topic)| *time <= self.now && matches!(topic, Topic::Complaint { .. }))
+    }
+
     /// Posts what is due in this minute.
     pub(crate) fn post_reminders(&mut self) {
         let minutes = self.now - ALERT;

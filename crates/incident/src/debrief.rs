@@ -1,18 +1,22 @@
 //! The debrief: the result beside three other strategies, what caused each harm, and the truth.
 
 use crate::action::count;
+use crate::causes::FailureCause;
 use crate::conduct::Remark;
 use crate::design::Complication;
 use crate::evidence::ProviderAnswer;
 use crate::fate::{Fate, MessageRow};
 use crate::finding::{Finding, FindingKind};
 use crate::log::LogLine;
+use crate::mistake::Mistake;
 use crate::outcome::{Criteria, Tally};
 use crate::records::Row;
 use crate::reference::Strategy;
+use crate::report_gap::ReportGap;
 use crate::run::Run;
 use crate::scenario::{ALERT, LONG_TTL, Status};
 use crate::second_chance::SecondChance;
+use crate::shortfall::Shortfall;
 use crate::timeline::Entry;
 use crate::truth::{Remainder, Truth, remainders, truths};
 use crate::world::{Place, World};
@@ -94,6 +98,12 @@ pub struct Debrief {
     /// After a failure, the replay that can still be passed.
     #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub(crate) second_chance: Option<SecondChance>,
+    /// Every cause of a failure, starting with the one behind the worst finding. The entries can change in any release.
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<FailureCause>>", optional))]
+    pub(crate) causes: Vec<FailureCause>,
+    /// After a pass, the mistakes that missed too little work to fail it. The entries can change in any release.
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<Mistake>>", optional))]
+    pub(crate) tolerated: Vec<Mistake>,
     /// How the run went.
     pub score: Score,
     /// The operations that were redriven without gates, or redriven or archived without evidence.
@@ -129,6 +139,12 @@ pub struct Debrief {
     /// The operations that had taken effect, but have no row in the provider's report.
     #[cfg_attr(feature = "types", ts(as = "Option<u32>", optional))]
     pub(crate) unreported: u32,
+    /// The calls that the report does not cover, if there are any. It can change in any release.
+    #[cfg_attr(feature = "types", ts(optional = nullable))]
+    pub(crate) report_gap: Option<ReportGap>,
+    /// Where the operations that are still waiting are. It can change in any release.
+    #[cfg_attr(feature = "types", ts(as = "Option<Shortfall>", optional))]
+    pub(crate) shortfall: Shortfall,
 }
 
 impl Run {
@@ -137,12 +153,15 @@ impl Run {
         let world = &self.world;
         let is_archived = |message: usize| world.records[message].place == Place::Archived;
         let is_wanted = |message: usize| world.scenario.messages[message].hidden.status == Status::Pending;
+        let second_chance = self.second_chance();
         world.is_closed.then(|| Debrief {
             is_passed: self.is_passed(),
             criteria: world.criteria(),
             stopped_in_time: world.stopped_in_time(),
             replay: self.practice_link(0),
-            second_chance: self.second_chance(),
+            causes: second_chance.as_ref().map(|chance| self.causes(chance)).unwrap_or_default(),
+            tolerated: self.tolerated_mistakes(),
+            second_chance,
             score: world.score(),
             unsupported: world.unsupported(),
             comparisons: self.comparisons().into(),
@@ -164,6 +183,8 @@ impl Run {
                 world.scenario.messages[it].hidden.is_executed
                     && world.report_row(it) == ProviderAnswer::NoRow
             }),
+            report_gap: world.report_gap(),
+            shortfall: world.shortfall(),
         })
     }
 
@@ -202,7 +223,7 @@ impl World {
             minutes_to_stop: self.stopped_after(),
             minutes_waited: waits.iter().any(Option::is_some).then(|| total / count(waits.len())),
             harmed: self.count_operations(&|it| self.is_harmed(it)),
-            still_waiting: self.count_operations(&|it| self.is_missed(it) && !self.is_harmed(it)),
+            still_waiting: self.count_operations(&|it| self.is_still_waiting(it)),
             deduplicated: self.count_operations(&|it| self.operation(it).was_deduplicated()),
             tally: self.tally(),
         }

@@ -53,6 +53,7 @@ mod selection;
 mod channel;
 mod timeline;
 mod task;
+mod failures;
 mod screen;
 
 // The result.
@@ -62,7 +63,11 @@ mod advice;
 mod conduct;
 mod truth;
 mod fate;
+mod report_gap;
+mod shortfall;
+mod mistake;
 mod second_chance;
+mod causes;
 mod debrief;
 mod reference;
 mod run;

@@ -3,7 +3,7 @@
 use crate::records::{Attempt, MAX_RECEIVE_COUNT};
 use crate::scenario::{Failure, GATEWAY_TIMEOUT};
 use crate::variant::DrillId;
-use crate::vocabulary::MAIN_ACCOUNT;
+use crate::vocabulary::{FALLBACK_ACCOUNT, MAIN_ACCOUNT};
 use crate::world::World;
 use serde::Serialize;
 
@@ -72,7 +72,7 @@ impl World {
             let is_redrive = attempt.at > self.scenario.messages[message].failed_at;
             request.extend([
                 " account=",
-                if cohort.is_fallback && !is_redrive { "fallback" } else { MAIN_ACCOUNT },
+                if cohort.is_fallback && !is_redrive { FALLBACK_ACCOUNT } else { MAIN_ACCOUNT },
             ]);
         }
         if cohort.has_key {

@@ -101,6 +101,10 @@ impl World {
         self.scenario.is_recoverable(operation) && self.operations[operation].executions == 0
     }
 
+    pub(crate) fn is_still_waiting(&self, operation: usize) -> bool {
+        self.is_missed(operation) && !self.is_harmed(operation)
+    }
+
     pub(crate) fn criteria(&self) -> Criteria {
         use FindingKind::CanaryFailure;
         let tally = self.tally();

@@ -15,7 +15,7 @@ use std::collections::VecDeque;
 
 const REDRIVE_BUDGET: u32 = 1;
 /// The rate of a broker's own redrive.
-const CONSOLE_RATE: u32 = 100;
+pub(crate) const CONSOLE_RATE: u32 = 100;
 
 /// A message in a redrive, with what was known when the learner started it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -32,6 +32,8 @@ pub(crate) struct Item {
 pub(crate) struct Job {
     waiting: VecDeque<Item>,
     in_flight: Vec<Item>,
+    /// The index of the step that started it.
+    pub(crate) step: usize,
     pub(crate) groups: Vec<GroupKey>,
     pub(crate) has_gates: bool,
     /// A fix or rollback went live after its latest failure.
@@ -101,6 +103,11 @@ impl World {
         self.job.as_ref().is_some_and(|job| !job.in_flight.is_empty())
     }
 
+    /// The messages that the redrive of this step has sent.
+    pub(crate) fn sent_by(&self, step: usize) -> Vec<usize> {
+        (0..self.records.len()).filter(|message| self.records[*message].sent_by == Some(step)).collect()
+    }
+
     pub(crate) fn redrive(
         &mut self,
         groups: &[GroupKey],
@@ -165,6 +172,7 @@ impl World {
         let mut job = Job {
             waiting,
             in_flight: Vec::new(),
+            step: self.steps,
             groups: groups.to_vec(),
             has_gates,
             was_fixed_since: false,
@@ -229,6 +237,7 @@ impl World {
             }
             let record = &mut self.records[item.message];
             (record.place, record.hold, record.sent_at) = (Place::Redriven, None, Some(self.now));
+            record.sent_by = Some(job.step);
             self.operation_mut(item.message).redrives += 1;
             self.judge_redrive(&mut item, job.has_gates);
             job.sent += 1;
@@ -285,6 +294,7 @@ impl World {
             self.execute(item);
         }
         if is_throttled {
+            self.failed_rate = Some(self.failed_rate.map_or(job.rate, |rate| rate.min(job.rate)));
             self.records[item.message].error = READ_TIMEOUT;
             let operation = self.operation_mut(item.message);
             operation.has_timed_out = true;

@@ -5,6 +5,7 @@ use crate::channel::Post;
 use crate::console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};
 use crate::debrief::Debrief;
 use crate::design::Complication;
+use crate::failures::{NewFailures, RedriveFailures};
 use crate::finding::FindingKind;
 use crate::group::{GroupKey, Split};
 use crate::run::Run;
@@ -141,6 +142,9 @@ pub struct Screen {
     pub(crate) first_exception: Option<&'static str>,
     /// How many messages reach the DLQ per minute.
     pub new_failures_per_minute: u32,
+    /// The same for each error. The entries can change in any release.
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<NewFailures>>", optional))]
+    pub(crate) new_failures: Vec<NewFailures>,
     /// The minutes from the alert until nothing was broken any more; none while something is.
     pub stopped_after: Option<u32>,
     /// The next deadline within an hour.
@@ -158,6 +162,12 @@ pub struct Screen {
     pub groups: Vec<Group>,
     /// The selected groups; none if the table is empty. Its gates assume the statements and the approval of a redrive.
     pub selection: Option<Selection>,
+    /// The rows of the table that its keys cover. The key of messages that arrived after a lookup also covers those that it answered.
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<GroupKey>>", optional))]
+    pub(crate) selected_groups: Vec<GroupKey>,
+    /// When the open message failed in its redrive. Its error is then that redrive's.
+    #[cfg_attr(feature = "types", ts(optional = nullable))]
+    pub(crate) redrive_failed_at: Option<String>,
     /// Whether the learner has the logs.
     pub has_logs: bool,
     /// Whether the learner has read our database.
@@ -181,6 +191,12 @@ pub struct Screen {
     pub provider: Provider,
     /// The latest redrive.
     pub progress: Option<Progress>,
+    /// Set if some of its messages failed with an error. It can change in any release.
+    #[cfg_attr(feature = "types", ts(optional = nullable))]
+    pub(crate) redrive_failures: Option<RedriveFailures>,
+    /// The lowest rate at which the calls of any redrive have timed out.
+    #[cfg_attr(feature = "types", ts(optional = nullable))]
+    pub(crate) failed_rate: Option<u32>,
     /// The minutes that actions take.
     pub durations: Durations,
     /// The redrive rates on offer.
@@ -205,6 +221,8 @@ impl Run {
         let groups = console.groups(query.split);
         let selected = reselect(&groups, &query.groups);
         let position = if selected == query.groups { query.position } else { 0 };
+        let selection = console.proposal(&selected, position);
+        let is_selected = |row: &GroupKey| selected.iter().any(|key| key.covers(*row));
         Screen {
             link: self.link(),
             drill: self.variant().drill,
@@ -219,13 +237,18 @@ impl Run {
             first_exception_at: console.first_exception_at(),
             first_exception: console.first_exception().map(|(_, error)| error),
             new_failures_per_minute: console.new_failures_per_minute(),
+            new_failures: console.new_failures(),
             stopped_after: world.stopped_after(),
             deadline: console.deadline(),
             counts: console.counts(),
             undecided: groups.iter().map(|group| group.undecided).sum(),
             dots: dots(console, query.split, &selected),
             refused: console.refused(),
-            selection: console.proposal(&selected, position),
+            selected_groups: groups.iter().map(|group| group.key).filter(is_selected).collect(),
+            redrive_failed_at: selection
+                .as_ref()
+                .and_then(|it| console.redrive_failed_at(&selected, it.position)),
+            selection,
             rest_source: console.rest_source(&groups, query.split),
             groups,
             has_logs: world.sources.logs,
@@ -238,6 +261,8 @@ impl Run {
             channel: console.channel(),
             provider: console.provider(),
             progress: console.progress(),
+            redrive_failures: console.redrive_failures(query.split),
+            failed_rate: world.failed_rate,
             durations: DURATIONS,
             rates: world.scenario.rules().rates.to_vec(),
             task: console.task(),

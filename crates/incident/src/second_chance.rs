@@ -1,10 +1,9 @@
 //! Where the replay of a failed run starts, so that it can still be passed.
 
 use crate::action::{Action, Step};
-use crate::finding::{FindingCase, FindingKind, Mark};
-use crate::outcome::Criteria;
+use crate::finding::FindingKind;
+use crate::mistake::{Mistake, MistakeAt};
 use crate::run::Run;
-use crate::scenario::{ALERT, clock};
 use crate::world::World;
 use serde::Serialize;
 
@@ -15,25 +14,24 @@ pub(crate) struct SecondChance {
     /// A practice run that stops before the first mistake if it can be passed from there, and otherwise at the alert.
     link: Option<String>,
     /// The earliest action that counted against the pass; none if the learner only let time run out.
-    first_mistake: Option<FirstMistake>,
+    first_mistake: Option<Mistake>,
+    /// The index of its step.
+    #[serde(skip)]
+    first_step: usize,
     /// Set if the replay starts at the alert because of a time limit.
-    delay: Option<Delay>,
+    pub(crate) delay: Option<Delay>,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(tag = "type", rename_all = "snake_case")]
-pub(crate) enum FirstMistake {
-    /// A redrive, an archive, a hold, or closing the incident.
-    Decision { kind: FindingKind, found: FindingCase },
-    /// A rollback that still broke new messages when they had to be stopped.
-    WrongRollback { time: String, service: &'static str },
+impl SecondChance {
+    pub(crate) fn first_mistake_at(&self) -> Option<MistakeAt> {
+        Some((self.first_step, self.first_mistake.clone()?))
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub(crate) struct Delay {
-    limit: TimeLimit,
+    pub(crate) limit: TimeLimit,
     /// The minutes in which the learner only waited, up to the first mistake, the end, or the fix that came too late.
     minutes_waited: u32,
 }
@@ -45,15 +43,6 @@ pub(crate) enum TimeLimit {
     /// For stopping the new failures.
     Stop,
     Ttl,
-}
-
-/// Whether a mark of this kind is about an action that made the run fail. A TTL runs out without one.
-fn counts_against_pass(kind: FindingKind, criteria: Criteria) -> bool {
-    use FindingKind::{HeldRecoverable, NotFixed, PartialFix, RateLimit, Undecided};
-    match kind {
-        NotFixed | PartialFix | RateLimit | HeldRecoverable => !criteria.recovered_enough,
-        _ => kind.is_harm() || kind.is_unsupported() || kind == Undecided,
-    }
 }
 
 /// Whether a step only prepares a redrive or an archive. The learner takes it together with that decision.
@@ -85,15 +74,20 @@ impl Run {
         if !self.world.is_closed || self.is_passed() {
             return None;
         }
-        let mistakes = self.first_wrong_decision().into_iter().chain(self.first_lasting_rollback());
+        let mistakes = self.first_wrong_decision().into_iter().chain(self.lasting_rollbacks());
         let Some((step, mistake)) = mistakes.min_by_key(|(step, _)| *step) else {
             let delay = self.delay(self.world.missed_limit(), self.steps.len());
-            return Some(SecondChance { link: self.practice_link(0), first_mistake: None, delay });
+            return Some(SecondChance {
+                link: self.practice_link(0),
+                first_mistake: None,
+                first_step: 0,
+                delay,
+            });
         };
         Some(self.replay_before(step, mistake))
     }
 
-    fn replay_before(&self, mut step: usize, mut mistake: FirstMistake) -> SecondChance {
+    fn replay_before(&self, mut step: usize, mut mistake: Mistake) -> SecondChance {
         loop {
             let preparations = self.steps[..step].iter().rev().take_while(|earlier| is_preparation(earlier));
             let start = step - preparations.count();
@@ -102,6 +96,7 @@ impl Run {
                 return SecondChance {
                     link: self.practice_link(start),
                     first_mistake: Some(mistake),
+                    first_step: step,
                     delay: None,
                 };
             }
@@ -112,14 +107,19 @@ impl Run {
                     (step, mistake) = (earlier, hold);
                 }
                 _ => {
-                    return SecondChance { link: self.practice_link(0), first_mistake: Some(mistake), delay };
+                    return SecondChance {
+                        link: self.practice_link(0),
+                        first_mistake: Some(mistake),
+                        first_step: step,
+                        delay,
+                    };
                 }
             }
         }
     }
 
     /// This run after its first `steps` steps.
-    fn prefix(&self, steps: usize) -> Run {
+    pub(crate) fn prefix(&self, steps: usize) -> Run {
         let mut run = Run::new(self.variant());
         for step in &self.steps[..steps] {
             // The run has accepted these steps before.
@@ -128,7 +128,7 @@ impl Run {
         run
     }
 
-    fn delay(&self, limit: Option<TimeLimit>, steps: usize) -> Option<Delay> {
+    pub(crate) fn delay(&self, limit: Option<TimeLimit>, steps: usize) -> Option<Delay> {
         let limit = limit?;
         let mut run = Run::new(self.variant());
         for step in &self.steps[..steps] {
@@ -139,47 +139,5 @@ impl Run {
             let _ = run.step(step.clone());
         }
         Some(Delay { limit, minutes_waited: run.idle_minutes() })
-    }
-
-    /// With the index of its step. If one step did several things wrong, this is the most serious.
-    fn first_wrong_decision(&self) -> Option<(usize, FirstMistake)> {
-        let criteria = self.world.criteria();
-        let mut marks = self.world.final_marks();
-        marks.retain(|mark| counts_against_pass(mark.kind, criteria));
-        let first = *marks.iter().min_by_key(|mark| (mark.cause.step, mark.kind))?;
-        let is_alike = |mark: &&Mark| (mark.cause.step, mark.kind) == (first.cause.step, first.kind);
-        let alike: Vec<&Mark> = marks.iter().filter(is_alike).collect();
-        let past = self.prefix(first.cause.step).world;
-        let found = self.case(&alike, past.advice(first.operation), &past);
-        Some((first.cause.step, FirstMistake::Decision { kind: first.kind, found }))
-    }
-
-    /// The first wrong rollback that was not undone in time, with the index of its step.
-    fn first_lasting_rollback(&self) -> Option<(usize, FirstMistake)> {
-        let scenario = &self.world.scenario;
-        if self.world.stopped_in_time() != Some(false) {
-            return None;
-        }
-        let deadline = scenario.rules().stop_within.map_or(u32::MAX, |minutes| ALERT + minutes);
-        // The index, the deploy and the start of each wrong rollback that has not been undone in time.
-        let mut lasting = Vec::new();
-        let mut world = Run::new(self.variant()).world;
-        for (index, step) in self.steps.iter().enumerate() {
-            let began_at = world.now;
-            // The run has accepted these steps before.
-            let _ = world.act(step);
-            match *step {
-                Step::Basic(Action::RollBack { deploy }) if !scenario.releases[deploy as usize].is_cause => {
-                    lasting.push((index, deploy, began_at));
-                }
-                Step::UndoRollback(undone) if world.now <= deadline => {
-                    lasting.retain(|(_, deploy, _)| *deploy != undone);
-                }
-                _ => {}
-            }
-        }
-        let &(index, deploy, began_at) = lasting.first()?;
-        let service = scenario.vocabulary().services[scenario.releases[deploy as usize].service];
-        Some((index, FirstMistake::WrongRollback { time: clock(began_at), service }))
     }
 }

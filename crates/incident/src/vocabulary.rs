@@ -45,6 +45,7 @@ const fn run(name: &'static str, writes: &'static [&'static str; 3], executed: &
 
 /// The account that the report covers and that redrives use.
 pub(crate) const MAIN_ACCOUNT: &str = "main";
+pub(crate) const FALLBACK_ACCOUNT: &str = "fallback";
 
 const ORDERS: Vocabulary = Vocabulary {
     queue: "orders",

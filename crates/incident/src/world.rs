@@ -50,6 +50,8 @@ pub(crate) struct Record {
     pub(crate) is_queued: bool,
     pub(crate) hold: Option<(HoldCause, Cause)>,
     pub(crate) sent_at: Option<Minute>,
+    /// The index of the step that started its redrive.
+    pub(crate) sent_by: Option<usize>,
     /// When its redrive had a side effect.
     pub(crate) executed_at: Option<Minute>,
     pub(crate) is_harmed: bool,
@@ -121,6 +123,8 @@ pub(crate) struct World {
     pub(crate) fixes: Vec<Minute>,
     /// The latest redrive.
     pub(crate) job: Option<Job>,
+    /// The lowest rate at which a redrive's calls have timed out.
+    pub(crate) failed_rate: Option<u32>,
     /// Indexed by cohort.
     pub(crate) canaries: Vec<Canary>,
     /// Each way in which a redrive has failed, and when that first showed.
@@ -146,6 +150,7 @@ impl World {
             is_queued: false,
             hold: None,
             sent_at: None,
+            sent_by: None,
             executed_at: None,
             is_harmed: false,
             failure: None,
@@ -162,6 +167,7 @@ impl World {
             rolled_back: Vec::new(),
             fixes: Vec::new(),
             job: None,
+            failed_rate: None,
             canaries: vec![Canary::default(); scenario.cohorts.len()],
             first_failures: Vec::new(),
             marks: Vec::new(),

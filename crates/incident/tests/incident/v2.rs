@@ -9,6 +9,7 @@ mod safe;
 mod erring;
 mod agreement;
 mod second_chance;
+mod causes;
 
 use crate::SEEDS;
 use incident::v2::{DrillId, Variant};

@@ -138,6 +138,10 @@ export type Debrief = {
   replay: string | null;
   /** After a failure, the replay that can still be passed. */
   second_chance?: SecondChance | null;
+  /** Every cause of a failure, starting with the one behind the worst finding. The entries can change in any release. */
+  causes?: Array<FailureCause>;
+  /** After a pass, the mistakes that missed too little work to fail it. The entries can change in any release. */
+  tolerated?: Array<FirstMistake>;
   /** How the run went. */
   score: Score;
   /** The operations that were redriven without gates, or redriven or archived without evidence. */
@@ -168,6 +172,10 @@ export type Debrief = {
   message_rows?: Array<MessageRow>;
   /** The operations that had taken effect, but have no row in the provider's report. */
   unreported?: number;
+  /** The calls that the report does not cover, if there are any. It can change in any release. */
+  report_gap?: ReportGap | null;
+  /** Where the operations that are still waiting are. It can change in any release. */
+  shortfall?: Shortfall;
 };
 
 export type Delay = {
@@ -220,6 +228,9 @@ export type Entry = {
   /** What happened. */
   event: TimelineEvent;
 };
+
+/** Something that the learner did, or left too long. */
+export type FailureCause = { type: 'delay' } & Delay | FirstMistake;
 
 /** Everything that went wrong in one way. A guess that did harm is listed only as the harm. */
 export type Finding = {
@@ -281,7 +292,16 @@ export type FindingKind =
   | 'wrong_claim';
 
 export type FirstMistake =
-  | { type: 'decision'; kind: FindingKind; found: FindingCase }
+  | {
+    type: 'decision';
+    kind: FindingKind;
+    /** Every operation that the action affected in this way. The evidence and the advice are those of the first. */
+    found: FindingCase;
+    /** Set if the action was a redrive. */
+    redrive?: SentRedrive | null;
+    /** How many the whole run had like this: messages if they failed in a redrive, and otherwise operations. */
+    in_whole_run?: number;
+  }
   | { type: 'wrong_rollback'; time: string; service: string };
 
 /** One harmed operation, with the records that show the harm. */
@@ -304,12 +324,39 @@ export type HarmExample = {
   database_status: string;
 };
 
+/** An error with which new messages reach the DLQ. */
+export type NewFailures = { error: string; per_minute: number };
+
 /** A post in the incident channel. */
 export type Post = {
   /** The time of day. */
   time: string;
   /** The post's topic, which also determines its author. */
   topic: Topic;
+};
+
+/** The messages of the latest redrive that failed with an error. */
+export type RedriveFailures = {
+  /** The row to read. An error that the rate does not explain comes first. */
+  group: GroupKey;
+  /** How many timed out because they were above the provider's rate limit. */
+  over_limit: number;
+  /** How many failed with another error. */
+  others: number;
+};
+
+/** The calls before the alert that the provider's report does not cover. In one variant, all have the same reason. */
+export type ReportGap = {
+  /** The last minute that the report covers, whether or not the learner requested it. */
+  cutoff: string;
+  /** Set if they went to an account that the report does not cover. Otherwise they came after its cutoff. */
+  other_account: string | null;
+  /** One for each operation. */
+  calls: number;
+  /** When the first failed. */
+  first: string;
+  /** When the last did. */
+  last: string;
 };
 
 /** The messages that "Send the rest" draws from. It can change in any release. */
@@ -369,6 +416,8 @@ export type Screen = {
   first_exception?: string | null;
   /** How many messages reach the DLQ per minute. */
   new_failures_per_minute: number;
+  /** The same for each error. The entries can change in any release. */
+  new_failures?: Array<NewFailures>;
   /** The minutes from the alert until nothing was broken any more; none while something is. */
   stopped_after: number | null;
   /** The next deadline within an hour. */
@@ -385,6 +434,10 @@ export type Screen = {
   groups: Array<Group>;
   /** The selected groups; none if the table is empty. Its gates assume the statements and the approval of a redrive. */
   selection: Selection | null;
+  /** The rows of the table that its keys cover. The key of messages that arrived after a lookup also covers those that it answered. */
+  selected_groups?: Array<GroupKey>;
+  /** When the open message failed in its redrive. Its error is then that redrive's. */
+  redrive_failed_at?: string | null;
   /** Whether the learner has the logs. */
   has_logs: boolean;
   /** Whether the learner has read our database. */
@@ -407,6 +460,10 @@ export type Screen = {
   provider: Provider;
   /** The latest redrive. */
   progress: Progress | null;
+  /** Set if some of its messages failed with an error. It can change in any release. */
+  redrive_failures?: RedriveFailures | null;
+  /** The lowest rate at which the calls of any redrive have timed out. */
+  failed_rate?: number | null;
   /** The minutes that actions take. */
   durations: Durations;
   /** The redrive rates on offer. */
@@ -427,6 +484,29 @@ export type SecondChance = {
   first_mistake: FirstMistake | null;
   /** Set if the replay starts at the alert because of a time limit. */
   delay: Delay | null;
+};
+
+/** What a redrive sent. */
+export type SentRedrive = {
+  messages: number;
+  /** Messages per minute. */
+  rate: number;
+  /** How many of them failed for the reason that the mistake names, whether or not that counted against the learner. */
+  failed: number;
+  failed_types: Array<string>;
+  /** It was larger than a canary, and was the first redrive of the messages that went wrong. */
+  skipped_canary: boolean;
+};
+
+/** The messages that are left in the DLQ, beside the score's `still_waiting`. The first three add up to the DLQ. */
+export type Shortfall = {
+  /** One message for each operation that is still waiting. */
+  waiting: number;
+  /** Their redrive timed out, but the provider had executed it. They count as recovered. */
+  executed: number;
+  others: number;
+  /** The operations that are still waiting, but have no message left. */
+  archived: number;
 };
 
 export type TimeLimit = 'stop' | 'ttl';

@@ -3,7 +3,7 @@ import type { Action, Entry, FirstMistake } from '../../core/types/drill.ts';
 import type { Refusal } from '../../core/types/incident.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { DrillContext } from './context.ts';
-import { describeCause, describeMistake } from './debrief/causes.ts';
+import { describeCause, describeDecision } from './debrief/causes.ts';
 import { describeEvent } from './debrief/timeline.ts';
 import { hasNewComplaint, redriveOffer } from './redrive-offer.ts';
 
@@ -20,18 +20,25 @@ const STATEMENTS: Entry['event']['type'][] = ['approved', 'stated_safe_to_repeat
 const SPLITS: Entry['event']['type'][] = ['report_received', 'database_read', 'looked_up'];
 export const DEPLOYS: Action['type'][] = ['roll_back', 'undo_rollback', 'deploy_fix'];
 
+function describeNewFailures({ screen: { new_failures = [] }, words: { result } }: DrillContext): string[] {
+  return new_failures.length > 0
+    ? new_failures.map(({ error, per_minute }) => result.newFailures(error, per_minute))
+    : [result.noNewFailures];
+}
+
 function describeAction(action: Action, entries: Entry[], context: DrillContext): string[] {
   const { screen, language, words } = context;
   const { result } = words;
   const sentences = entries.filter(({ event }) => !STATEMENTS.includes(event.type)).map(({ event }) => describeEvent(event, language));
   if (action.type === 'wait') sentences.unshift(result.waited(screen.durations.wait));
   if (action.type === 'wait' && screen.brief.version > 1 && redriveOffer(screen) === 'rest') sentences.push(result.noComplaint);
-  if (DEPLOYS.includes(action.type)) sentences.push(result.newFailures(screen.new_failures_per_minute));
+  if (DEPLOYS.includes(action.type)) sentences.push(...describeNewFailures(context));
   if (entries.some(({ event }) => SPLITS.includes(event.type))) sentences.push(result.regrouped);
   const isDecision = entries.some(({ event }) => ['redrive_ended', 'held', 'archived'].includes(event.type));
   const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
+  const needsReading = hasFailed && screen.redrive_failures?.others !== 0;
   if (isDecision && !(redriveOffer(screen) === 'complaint' && hasNewComplaint(screen)))
-    sentences.push(hasFailed ? result.failedAgain : result.undecided(screen.undecided));
+    sentences.push(needsReading ? result.failedAgain : result.undecided(screen.undecided));
   return sentences;
 }
 
@@ -42,7 +49,7 @@ export function announcement(outcome: Outcome, isPlaying: boolean, context: Dril
   if (outcome.type === 'refused') return { code: '', words: words.refusals[outcome.refusal], tone: 'held' };
   if (outcome.type === 'replayed') {
     const [, instead] = describeCause(outcome.mistake, context);
-    return { code: '', words: words.join([words.result.replayed(describeMistake(outcome.mistake, context)), instead]), tone: '' };
+    return { code: '', words: words.join([words.result.replayed(describeDecision(outcome.mistake, context)), instead]), tone: '' };
   }
   if (outcome.type === 'opened') {
     const state =

@@ -27,6 +27,8 @@ export interface ViewState {
   hasNewPost: boolean;
   /** The learner has not moved on since the latest result. */
   isResultNew: boolean;
+  /** How many messages were HELD when the learner last saw one that had failed again. */
+  heldWhenRead: number;
   showsFullDebrief: boolean;
 }
 
@@ -39,6 +41,7 @@ export const INITIAL_VIEW: ViewState = {
   isHintShown: false,
   hasNewPost: false,
   isResultNew: true,
+  heldWhenRead: 0,
   showsFullDebrief: false,
 };
 
@@ -62,12 +65,13 @@ export const hasKnownHarm = ({ channel }: Screen): boolean => channel.some(({ to
 
 export const hasTimedOut = ({ error }: Screen['groups'][number]): boolean => error.includes('Timeout');
 
-/** A key has a digit for each field, and a zero or a missing digit matches every value. */
-const covers = (key: GroupKey, other: GroupKey): boolean => [...key].every((digit, field) => digit === '0' || digit === other[field]);
+/** The groups that a decision applies to. */
+export const selectedGroups = ({ groups, selected_groups }: Screen): Screen['groups'] =>
+  groups.filter(({ key }) => selected_groups?.includes(key));
 
-/** The groups that a decision applies to. The key of messages that arrived after a lookup also covers those that it answered. */
-export const selectedGroups = ({ groups, selection }: Screen): Screen['groups'] =>
-  groups.filter(({ key }) => selection?.groups.some((selected) => covers(selected, key)));
+/** The evidence tab that is on screen. */
+export const shownTab = ({ isNarrow, view }: DrillContext): Tab | undefined =>
+  !isNarrow || view.pane === 'evidence' ? view.tab : undefined;
 
 /** Only the selected groups are undecided. */
 export function isLastDecision(screen: Screen): boolean {

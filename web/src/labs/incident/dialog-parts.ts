@@ -1,8 +1,8 @@
 // What the decision dialogs share: their state, their styles, and a question with its answers.
-import { css, html, type TemplateResult } from 'lit';
+import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Action, Claim } from '../../core/types/drill.ts';
 import type { ArchiveReason, HoldCause } from '../../core/types/incident.ts';
-import type { DialogName } from './context.ts';
+import type { DialogName, DrillContext } from './context.ts';
 
 export const decisionDialogStyles = css`
   dialog.decide {
@@ -191,3 +191,7 @@ export function question<Answer extends string>(
     </label>`;
   return html`<fieldset><legend>${legend}</legend><div class="answers">${(Object.keys(answers) as Answer[]).map(option)}</div></fieldset>`;
 }
+
+/** Says that a rate above the provider's limit has failed, once one has. */
+export const failedRateNote = ({ screen: { failed_rate, provider }, words }: DrillContext): unknown =>
+  failed_rate ? html`<p class="caution failed-rate">${words.redrive.failedRate(failed_rate, provider.rate_limit)}</p>` : nothing;

@@ -14,7 +14,7 @@ import { holdWarningStyles, standingWarning } from './holds.ts';
 import { closeFailedLink, incidentLinks, linkStyles } from './links.ts';
 import { playbackActions, runningRedrive } from './playback.ts';
 import { redriveOffer } from './redrive-offer.ts';
-import { type DrillAction, nextStep, question, rowQuestions } from './task-line.ts';
+import { type DrillAction, nextStep, rowQuestions, taskLine } from './task-line.ts';
 
 export const drillDockStyles = css`
   ${decisionStyles}
@@ -172,14 +172,6 @@ function mainRow(context: DrillContext): TemplateResult {
   </div>`;
 }
 
-function asked(context: DrillContext): string {
-  const { screen, autoplay, words } = context;
-  if (showsBrief(context)) return '';
-  if (runningRedrive(context)) return autoplay.isPlaying ? words.tasks.watch : words.progress.paused;
-  const { forward, instead, due } = nextStep(context);
-  return instead || question(context) || due || (forward ? words.tasks[screen.task] : words.forward.whatNow);
-}
-
 export interface DockView {
   result: Announcement;
   isResultShown: boolean;
@@ -191,7 +183,7 @@ export interface DockView {
 export function drillDock(context: DrillContext, { result, isResultShown, count, share }: DockView): unknown {
   const { screen, hasColumn, isNarrow, isEmbedded, text, words } = context;
   const isBrief = showsBrief(context);
-  const sentence = asked(context);
+  const sentence = isBrief ? '' : taskLine(context);
   // Beside the decisions, the question alone would not say that its answer is in the open tab.
   const where = isBrief || runningRedrive(context) ? undefined : nextStep(context).due;
   const isCrowded = isResultShown && hasKnownHarm(screen);

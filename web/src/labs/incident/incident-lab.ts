@@ -24,9 +24,11 @@ import { debriefTexts } from './debrief/words.en.ts';
 import type { Choices } from './dialog-parts.ts';
 import { decisionDialog } from './dialogs.ts';
 import { drillDock } from './dock.ts';
+import { showsFailure } from './failed-redrive.ts';
 import { DrillFocus } from './focus.ts';
 import { selectRedriven } from './group-actions.ts';
 import { links } from './links.ts';
+import { repeatableRate } from './redrive-offer.ts';
 import { HiddenLanes } from './scene/hidden-lanes.ts';
 import { SceneMotion } from './scene/motion.ts';
 import { Session } from './session.ts';
@@ -101,6 +103,8 @@ export class IncidentLabElement extends LabShell {
     if (!this.#session.view) return;
     if (changed.has('start') || changed.has('level')) this.#open(changed.has('start') ? this.start.link : this.level);
     if (changed.has('solved')) for (const progress of this.#completion.values()) void progress.takeHostCodes();
+    const { screen } = this.#session.view;
+    if (showsFailure(this.#context(screen))) this.#setView({ heldWhenRead: screen.counts.held });
   }
 
   /** A colleague gets the same incident, without the learner's steps. */
@@ -188,22 +192,22 @@ export class IncidentLabElement extends LabShell {
   }
 
   /** Shows the picture when messages move, and opens a message that failed again. */
-  #showResult({ type }: Action, entries: Entry[], { groups }: Screen): void {
+  #showResult({ type }: Action, entries: Entry[], { groups, redrive_failures }: Screen): void {
     const hasEnded = entries.some(({ event }) => event.type === 'redrive_ended');
     const isWatched = type === 'wait' || type === 'tick';
     if (MOVES.includes(type) || (isWatched && hasEnded)) this.#setView({ pane: 'groups' });
     // A playing redrive leaves the lanes where the learner has scrolled them.
     if (!isWatched || !this.#autoplay.isPlaying) this.#focus.reveal();
     const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
-    const failed = hasFailed && groups.findLast((group) => group.has_failed_again);
+    const failed = hasFailed && (redrive_failures?.group ?? groups.findLast((group) => group.has_failed_again)?.key);
     if (!failed) return;
-    this.#session.look({ groups: [failed.key], position: 0 });
+    this.#session.look({ groups: [failed], position: 0 });
     this.#setView({ tab: 'message' });
   }
 
-  #openDialog(name: DialogName | 'goals' | 'more'): void {
+  #openDialog(name: DialogName | 'goals' | 'more', screen: Screen): void {
     this.#autoplay.pause();
-    this.choices = { rate: this.choices.rate };
+    this.choices = { rate: repeatableRate(screen, this.choices.rate) };
     this.dialog = name;
     this.#focus.showDialog();
   }
@@ -250,7 +254,7 @@ export class IncidentLabElement extends LabShell {
         this.#setView({ isHintShown: !view.isHintShown, hasStarted: true, isResultNew: false, hasNewPost: false });
         this.#focus.reveal();
       },
-      openDialog: (name) => this.#openDialog(name),
+      openDialog: (name) => this.#openDialog(name, screen),
       explain: (reason) => this.#announce({ type: 'explained', reason }),
     };
   }
@@ -273,7 +277,10 @@ export class IncidentLabElement extends LabShell {
       ${drillDock(context, { result, isResultShown, count: this.#announcements, share })}${this.#dialog(context)}`;
   }
 
-  /** After a failure, the forward button replays from where the run can still be passed, and the way onward is Skip. */
+  /**
+   * After a failure, the forward button replays from where the run can still be passed, and the way onward is Skip.
+   * After a pass without a mark, it starts the variant that can earn one.
+   */
   #waysOn(
     { screen, language, lacksMark }: DrillContext,
     debrief: Debrief,
@@ -304,11 +311,10 @@ export class IncidentLabElement extends LabShell {
     const replayLabel = lacksMark ? words.noMark.replay(start) : start;
     const newVariant = leave('new-variant', lacksMark ? words.noMark.newVariant : words.newVariant, again);
     const skip = link && next.name !== 'again' ? [leave('skip', levelsTexts[language].skip, next.run)] : [];
-    return {
-      forward: link ? leave('replay', replayLabel, () => replay(link)) : leave(next.name, next.label, next.run),
-      actions: lacksMark ? [newVariant] : [],
-      others: [{ name: 'full-debrief', label: words.analysis, run: showFull }, ...(lacksMark ? [] : [newVariant]), ...skip],
-    };
+    const others = [{ name: 'full-debrief', label: words.analysis, run: showFull }, ...(lacksMark ? [] : [newVariant]), ...skip];
+    const onward = leave(next.name, next.label, next.run);
+    if (debrief.is_passed && lacksMark) return { forward: newVariant, actions: next.name === 'again' ? [] : [onward], others };
+    return { forward: link ? leave('replay', replayLabel, () => replay(link)) : onward, actions: lacksMark ? [newVariant] : [], others };
   }
 
   #completionCode({ screen, language }: DrillContext): unknown {

@@ -15,8 +15,8 @@ export type RedriveOffer =
 
 /** A wait after every further canary would add up to the 30 minutes that the debrief calls a delay. */
 const MAX_REDRIVES_WITH_WAIT = 5;
-const DEPLOYS: Entry['event']['type'][] = ['rolled_back', 'rollback_undone', 'fix_deployed', 'segment_fix_deployed'];
-const DECISIONS: Entry['event']['type'][] = ['held', 'archived'];
+export const DEPLOYS: Entry['event']['type'][] = ['rolled_back', 'rollback_undone', 'fix_deployed', 'segment_fix_deployed'];
+export const DECISIONS: Entry['event']['type'][] = ['held', 'archived'];
 
 /** The complaints about a redrive. Lost work comes from archiving. */
 export const complaints = ({ channel }: Screen): Screen['channel'] =>
@@ -31,6 +31,12 @@ export function hasNewComplaint(screen: Screen): boolean {
   return latest !== undefined && hasComplaintAfter(latest, screen);
 }
 
+/** Whether one of these events has happened since the latest redrive began. */
+export function hasFollowedRedrive({ timeline }: Screen, types: Entry['event']['type'][]): boolean {
+  const start = timeline.findLastIndex(({ event }) => event.type === 'redrive_started');
+  return timeline.slice(start).some(({ event }) => types.includes(event.type));
+}
+
 export function redriveOffer(screen: Screen): RedriveOffer | undefined {
   const { progress, rest, timeline } = screen;
   const isRelated = ({ event }: Entry) => event.type === 'redrive_started' && event.types.some((type) => progress?.types.includes(type));
@@ -38,11 +44,10 @@ export function redriveOffer(screen: Screen): RedriveOffer | undefined {
   if (!progress || !first || !latest) return undefined;
   if (progress.is_running) return progress.failed > 0 || hasComplaintAfter(latest, screen) ? 'stop' : undefined;
 
-  const hasFollowed = (types: string[]) => timeline.slice(timeline.indexOf(latest)).some(({ event }) => types.includes(event.type));
   // A second canary does not answer a complaint about the first.
-  if (hasComplaintAfter(first, screen)) return rest || !hasFollowed(DECISIONS) ? 'complaint' : undefined;
-  if (rest) return progress.failed > 0 || hasFollowed(DEPLOYS) ? 'canary' : 'rest';
-  return progress.failed > 0 && !hasFollowed([...DEPLOYS, ...DECISIONS]) ? 'failure' : undefined;
+  if (hasComplaintAfter(first, screen)) return rest || !hasFollowedRedrive(screen, DECISIONS) ? 'complaint' : undefined;
+  if (rest) return progress.failed > 0 || hasFollowedRedrive(screen, DEPLOYS) ? 'canary' : 'rest';
+  return progress.failed > 0 && !hasFollowedRedrive(screen, [...DEPLOYS, ...DECISIONS]) ? 'failure' : undefined;
 }
 
 /** The learner has named a fix, right or wrong, and has sent nothing since, although messages are left to send. */
@@ -61,3 +66,7 @@ export function isWaitDue({ brief, timeline, clock, durations, deadline, stopped
 /** The fastest rate that leaves half of the provider's limit to live traffic, and is no faster than the core suggests. */
 export const cautiousRate = ({ rates, brief, provider }: Screen): number =>
   rates.findLast((rate) => rate <= Math.min(brief.default_rate, provider.rate_limit / 2)) ?? Math.min(...rates);
+
+/** The rate to use again without asking: the learner's latest, unless that is above the provider's limit. */
+export const repeatableRate = (screen: Screen, latest: number | undefined): number =>
+  latest !== undefined && latest <= screen.provider.rate_limit ? latest : cautiousRate(screen);

@@ -1,8 +1,8 @@
 // The dialog after a canary: what the provider has said of the rest, and the ways to find out more. It advises none of them.
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { Group } from '../../core/types/incident.ts';
 import type { DrillContext } from './context.ts';
-import type { DialogContent } from './dialog-parts.ts';
+import { type DialogContent, failedRateNote } from './dialog-parts.ts';
 import { describeGroup, providerAnswer } from './group-text.ts';
 import { onHold } from './holds.ts';
 import { isWaitDue } from './redrive-offer.ts';
@@ -24,9 +24,11 @@ export function sendRestDialog(context: DrillContext): DialogContent | undefined
   if (isWaitDue(screen)) {
     alternatives.push({ name: 'wait-for-complaints', label: words.sendRest.wait(screen.durations.wait), action: { type: 'wait' } });
   }
+  // The rest is sent at the canary's rate.
+  const isTooFast = progress.rate > screen.provider.rate_limit;
   return {
     title: words.sendRest.title,
-    body: html`<ul class="selection">${items}</ul><p>${words.sendRest.canary(progress.succeeded)}</p><p>${words.sendRest.lead}</p>`,
+    body: html`<ul class="selection">${items}</ul><p>${words.sendRest.canary(progress.succeeded)}</p><p>${words.sendRest.lead}</p>${isTooFast ? failedRateNote(context) : nothing}`,
     confirm: words.redriveAll.confirm(rest),
     action: { type: 'send_rest' },
     isUnadvised: true,

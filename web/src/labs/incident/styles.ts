@@ -125,6 +125,16 @@ const layout = css`
       margin: var(--space-1);
     }
   }
+  /* The group's name stays in view with its decisions, and takes the place of the tabs. */
+  .evidence:has(> .selection-decisions) {
+    --tabs-position: static;
+    & > .open-group {
+      position: sticky;
+      top: 0;
+      z-index: 2;
+      background: var(--card);
+    }
+  }
   :is(.group, .open-group) > .check {
     justify-content: center;
   }

@@ -1,10 +1,12 @@
 // The learner's next step: the question, which is never answered for them, and the forward button between redrives.
 import type { Group } from '../../core/types/incident.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
-import { type DrillContext, hasTimedOut, isFullDrill, keyHours, needsDatabase, redrivenGroups, type Tab } from './context.ts';
+import { type DrillContext, hasTimedOut, isFullDrill, keyHours, needsDatabase, redrivenGroups, shownTab, type Tab } from './context.ts';
+import { errorWarning, hasOpenFailure, hasUnreadFailure, rateWarning } from './failed-redrive.ts';
 import { selectRedriven } from './group-actions.ts';
 import { nameGroups } from './group-text.ts';
-import { hasUntestedFix, redriveOffer } from './redrive-offer.ts';
+import { runningRedrive } from './playback.ts';
+import { hasUntestedFix, redriveOffer, repeatableRate } from './redrive-offer.ts';
 import { needsUndo, reportedRollback } from './rollbacks.ts';
 
 export interface DrillAction extends LabAction {
@@ -28,12 +30,13 @@ export interface NextStep {
 const isAsked = ({ screen, view }: DrillContext): boolean =>
   !isFullDrill(screen) || view.isHintShown || (screen.task === 'read_database' && needsDatabase(screen));
 
-export function question(context: DrillContext): string {
+function question(context: DrillContext): string {
   const { screen, words } = context;
   const { drill, task } = screen;
   if (!isAsked(context)) return '';
   const service = reportedRollback(screen);
-  if (task === 'remediate' && service) return words.rollbacks.reported(service);
+  // After a failed redrive, finding the cause is the learner's task.
+  if (task === 'remediate' && service && !hasOpenFailure(screen)) return words.rollbacks.reported(service);
   if (needsUndo(screen)) return words.rollbacks.which;
   const own: Record<string, string> = words.questions;
   return ((task === 'decide' || task === 'request_report') && own[drill]) || words.tasks[task];
@@ -50,7 +53,7 @@ export function rowQuestions({ screen, view: { isHintShown }, words }: DrillCont
 
 /** Offers only what takes no judgment. Whom to ask, what to roll back and what to redrive are the learner's answers. */
 export function nextStep(context: DrillContext): NextStep {
-  const { screen, query, lastRedrive, view, isNarrow, words, act, look, goTo, openDialog } = context;
+  const { screen, query, lastRedrive, words, act, look, goTo, openDialog } = context;
   const { rest, task, durations } = screen;
   const labels = words.forward;
   const offer = (name: string, label: string, run: LabAction['run'], instead = ''): NextStep => ({
@@ -70,9 +73,21 @@ export function nextStep(context: DrillContext): NextStep {
       show(source);
       act({ type: `read_${source}` });
     });
-  const shownTab = (!isNarrow || view.pane === 'evidence') && view.tab;
+  const tab = shownTab(context);
   const answerIn = (source: keyof typeof labels.show, due: string): NextStep =>
-    shownTab === source ? { due } : offer(`show-${source}`, labels.show[source], () => show(source));
+    tab === source ? { due } : offer(`show-${source}`, labels.show[source], () => show(source));
+
+  const failures = screen.redrive_failures;
+  // The task line already says why those timed out.
+  const isExplainedByRate = failures?.others === 0;
+  const showFailure = (key: string): NextStep => {
+    const run = () => {
+      look({ groups: [key], position: 0 });
+      goTo('evidence', 'message');
+    };
+    return offer('show-failure', labels.showFailure, run, isExplainedByRate ? '' : labels.afterFailure);
+  };
+  if (failures && hasUnreadFailure(context)) return showFailure(failures.group);
 
   const afterRedrive = redriveOffer(screen);
   const redriven = redrivenGroups(context);
@@ -88,7 +103,7 @@ export function nextStep(context: DrillContext): NextStep {
   const isFirstChapter = /^(first-incident|missing-row)/.test(screen.drill);
   const isExplained = isFirstChapter && screen.groups.every(({ key, provider_text }) => provider_text || !complaint?.groups.includes(key));
   if (complaint && harmed && !isExplained) {
-    if (shownTab && shownTab !== 'message' && complaint.groups.some((key) => query.groups.includes(key))) return ask(labels.afterComplaint);
+    if (tab && tab !== 'message' && complaint.groups.some((key) => query.groups.includes(key))) return ask(labels.afterComplaint);
     const showEvidence = () => {
       look({ groups: [harmed], position: 0 });
       const source = screen.drill === 'missing-row' && screen.provider.report_cutoff ? 'provider' : 'logs';
@@ -101,7 +116,7 @@ export function nextStep(context: DrillContext): NextStep {
     if (!lastRedrive || !rest || redriven.reduce((sum, { messages }) => sum + messages, 0) < rest) return ask(labels.selectForCanary);
     const run = () => {
       selectRedriven(context);
-      act(lastRedrive);
+      act({ ...lastRedrive, rate: repeatableRate(screen, lastRedrive.rate) });
     };
     const sends = Math.min(lastRedrive.count, rest);
     return {
@@ -110,17 +125,14 @@ export function nextStep(context: DrillContext): NextStep {
     };
   }
   if (task === 'read_logs') return read('logs', labels[screen.drill.startsWith('agent') ? 'transcripts' : 'logs']);
-  const failed = screen.groups.findLast((group) => group.has_failed_again);
   const needsNamedFix = task === 'fix_rest' && screen.fix_choices.length > 0;
   const needsFix = ['read_deploys', 'remediate', 'fix_rest'].includes(task);
-  if (failed && (needsNamedFix || (afterRedrive === 'failure' && !needsFix))) {
-    if (shownTab === 'message' && query.groups.includes(failed.key))
-      return ask(needsNamedFix ? labels.nameFix(screen.segment_field) : labels.afterFailure);
-    const showFailure = () => {
-      look({ groups: [failed.key], position: 0 });
-      goTo('evidence', 'message');
-    };
-    return offer('show-failure', labels.showFailure, showFailure, labels.afterFailure);
+  const needsReading = afterRedrive === 'failure' && !needsFix && !isExplainedByRate;
+  const readable = screen.groups.filter((group) => group.has_failed_again && !(needsNamedFix && hasTimedOut(group)));
+  const failed = readable.find(({ key }) => key === failures?.group) ?? readable.at(-1);
+  if (failed && (needsNamedFix || needsReading)) {
+    const isShown = tab === 'message' && query.groups.includes(failed.key);
+    return isShown ? ask(needsNamedFix ? labels.nameFix(screen.segment_field) : labels.afterFailure) : showFailure(failed.key);
   }
   if (needsUndo(screen)) return answerIn('deploys', words.rollbacks.recheck);
   if (needsFix) return screen.deploys ? answerIn('deploys', labels.fix) : read('deploys', labels.deploys);
@@ -130,12 +142,30 @@ export function nextStep(context: DrillContext): NextStep {
   if (task === 'request_report') return answerIn('provider', words.reportOrLookup);
   // The first drill shows where to look when the report settles nothing.
   const isUnreported = ({ key, provider, undecided }: Group) => provider === 'no_row' && undecided > 0 && query.groups.includes(key);
-  if (screen.drill.startsWith('first-incident') && screen.groups.some(isUnreported))
-    return shownTab === 'logs'
-      ? ask(`${words.noRow.first} ${labels.choose}`)
+  const isFirstDrill = screen.drill.startsWith('first-incident');
+  // Nothing before the first drill has taught Archive. Every group gets the same words, so they give no answer away.
+  const choose = isFirstDrill ? labels.purposes : labels.choose;
+  if (isFirstDrill && screen.groups.some(isUnreported))
+    return tab === 'logs'
+      ? ask(words.join([words.noRow.first, choose]))
       : offer('show-logs', labels.showLog, () => goTo('evidence', 'logs'), `${labels.unreported} ${words.noRow.first}`);
   if (screen.drill === 'missing-row' && screen.groups.some(isUnreported)) return ask(`${labels.unreported} ${words.noRow.accountAndTime}`);
-  const answer = screen.groups.find(({ key, undecided }) => undecided > 0 && key === query.groups.join())?.provider_text;
+  const answer = screen.groups.find(({ key, has_failed_again }) => !has_failed_again && key === query.groups.join())?.provider_text;
   if (!answer || task !== 'decide' || !isFirstChapter) return {};
-  return ask(`${labels.answered(words.meanings[answer] ?? answer.replaceAll('_', ' '))} ${labels.choose}`);
+  return ask(words.join([labels.answered(words.meanings[answer] ?? answer.replaceAll('_', ' ')), choose]));
+}
+
+/** The dock's one question. */
+export function taskLine(context: DrillContext): string {
+  const { screen, autoplay, words } = context;
+  const rate = rateWarning(context);
+  if (runningRedrive(context)) {
+    const warnings = [rate, errorWarning(context)].filter(Boolean);
+    if (warnings.length > 0) return words.join(warnings);
+    return autoplay.isPlaying ? words.tasks.watch : words.progress.paused;
+  }
+  const { forward, instead, due } = nextStep(context);
+  const asked = instead || question(context) || due;
+  if (rate) return words.join(asked ? [rate, asked] : [rate]);
+  return asked || (forward ? words.tasks[screen.task] : words.forward.whatNow);
 }

@@ -44,7 +44,7 @@ export const words = {
   wait: (minutes: number) => `Wait ${minutes} min`,
   minutes: (minutes: number) => `${minutes} min`,
   /** Joins sentences. A timeline entry has no full stop of its own. */
-  join: (sentences: string[]) => sentences.map((text) => (text.endsWith('.') ? text : `${text}.`)).join(' '),
+  join: (sentences: string[]) => sentences.map((text) => (/[.?]$/.test(text) ? text : `${text}.`)).join(' '),
   panes: { groups: 'All groups', evidence: 'Evidence' },
   /** What each message type and status means, and under `TYPE STATUS`, what a status means for one type. English needs none. */
   meanings: {} as Record<string, string>,
@@ -77,6 +77,11 @@ export const words = {
     noGates: 'No gates',
     consumer: 'Consumer',
     failing: (rate: number) => `${rate} ${rate === 1 ? 'failure' : 'failures'} a minute`,
+    harms: {
+      duplicated: (count: number) => `${count} twice`,
+      lost: (count: number) => `${count} lost`,
+      unwanted: (count: number) => `${count} unwanted`,
+    },
   },
   goals: 'Goals',
   more: 'More',
@@ -97,6 +102,7 @@ export const words = {
     unreported: 'This group is not in the report.',
     answered: (answer: string) => `The provider says “${answer}”.`,
     choose: 'Now choose Redrive, Hold or Archive.',
+    purposes: 'Redrive what is not done, archive what is done, and hold what is unknown.',
     whatNow: 'What will you do with each group?',
     afterCanary: 'The [#canary:canary] has ended. Is it safe to send the rest?',
     testFix: 'Send a [#canary:canary] to test it.',
@@ -106,6 +112,12 @@ export const words = {
     showEvidence: 'Recheck the evidence',
     afterComplaint: 'Find what you missed before you send more of this group.',
     afterFailure: 'Find out why it failed before you send more.',
+  },
+  failed: {
+    overLimit: (count: number, rate: number, limit: number) =>
+      `You sent ${rate} a minute, but the provider’s limit is ${limit}, so ${messages(count)} timed out.`,
+    otherError: (rate: number, limit: number) => `${rate} a minute is above the provider’s limit of ${limit}, but these had another error.`,
+    withError: (error: string) => `Redriven messages are failing with “${error}”.`,
   },
   tasks: {
     read_logs: 'How far did each group of messages get before it failed?',
@@ -228,6 +240,7 @@ export const words = {
     canaryNote: 'A canary is a small first batch. It runs for real, so it can duplicate too.',
     rate: 'Messages per minute',
     rateNote: (limit: number) => `The provider accepts ${limit} requests a minute, live traffic included.`,
+    failedRate: (rate: number, limit: number) => `Your redrive at ${rate} a minute failed. The provider accepts only ${limit} a minute.`,
     confirm: (count: number) => `Get approval and redrive ${count}`,
   },
   hold: {
@@ -297,7 +310,8 @@ export const words = {
     replayed: (action: string) => `You are back at the moment before ${action}.`,
     waited: (minutes: number) => `You waited ${minutes} minutes.`,
     noComplaint: 'Nobody has complained, which does not prove the rest safe.',
-    newFailures: (perMinute: number) => (perMinute ? `New failures continue, at ${perMinute} a minute.` : 'No new failures are arriving.'),
+    newFailures: (error: string, perMinute: number) => `New failures with ${error} continue, at ${perMinute} a minute.`,
+    noNewFailures: 'No new failures are arriving.',
     complaint: 'Support has reported harm from a redrive.',
     failedAgain: 'To see why, read a failed message in Evidence.',
     regrouped: 'Groups split where the answers differ.',

@@ -42,10 +42,12 @@ function openGroup(context: DrillContext): unknown {
 function evidenceCard(context: DrillContext, evidence: Screen | undefined): TemplateResult {
   const { language, view, isNarrow, words, look, act, setView } = context;
   const { forward, due } = nextStep(context);
-  const isDeciding = isNarrow && (view.hasOpenedGroup || (!forward && !due));
+  // The deploys are about no group, and a decision is never shown without its group.
+  const isAboutGroup = view.tab !== 'deploys';
+  const isDeciding = isNarrow && isAboutGroup && (view.hasOpenedGroup || (!forward && !due));
   return html`<section class="card evidence" aria-label=${words.panes.evidence} tabindex="-1">
     <h3 class="unseen">${words.panes.evidence}</h3>
-    ${isNarrow && (view.tab !== 'deploys' || runningRedrive(context)) ? openGroup(context) : nothing}
+    ${isNarrow && (isAboutGroup || runningRedrive(context)) ? openGroup(context) : nothing}
     <dlq-incident-evidence
       ?wide=${!isNarrow}
       .screen=${evidence}

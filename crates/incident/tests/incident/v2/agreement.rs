@@ -65,6 +65,9 @@ fn assert_totals_agree(screen: &Screen) {
     let sum = |count: fn(&Group) -> u32| screen.groups.iter().map(count).sum::<u32>();
     assert_eq!(screen.counts.held, sum(|row| if row.has_failed_again { row.messages } else { 0 }));
     assert_eq!(screen.counts.quarantined, sum(|row| row.undecided + row.queued + row.on_hold));
+    let json = serde_json::to_value(screen).unwrap();
+    let rates = json["new_failures"].as_array().unwrap().iter().map(|it| it["per_minute"].as_u64().unwrap());
+    assert_eq!(rates.sum::<u64>(), u64::from(screen.new_failures_per_minute));
     assert_eq!(screen.undecided, sum(|row| row.undecided));
     let is_fix = |event: &TimelineEvent| {
         matches!(event, TimelineEvent::Basic(Event::FixDeployed) | TimelineEvent::SegmentFixDeployed { .. })

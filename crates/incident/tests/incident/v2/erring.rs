@@ -20,9 +20,13 @@ pub(super) enum Mistake {
     WrongRollback,
     Delay,
     EarlyClose,
+    /// From then on, whole groups at the highest rate.
+    TooFast,
+    /// From then on, whole groups at the usual rate, without stopping at a failure.
+    NoCanary,
 }
 
-pub(super) const MISTAKES: [Mistake; 7] = [
+pub(super) const MISTAKES: [Mistake; 9] = [
     Mistake::GuessInCanary,
     Mistake::GuessInBatch,
     Mistake::WrongArchive,
@@ -30,6 +34,8 @@ pub(super) const MISTAKES: [Mistake; 7] = [
     Mistake::WrongRollback,
     Mistake::Delay,
     Mistake::EarlyClose,
+    Mistake::TooFast,
+    Mistake::NoCanary,
 ];
 
 /// What the learner remembers of one of their actions.
@@ -46,6 +52,8 @@ pub(super) struct ErringLearner {
     pub(super) player: Player,
     pub(super) deeds: Vec<Deed>,
     safe: SafeLearner,
+    /// A mistake in how every further redrive is sent.
+    habit: Option<Mistake>,
     random: u64,
 }
 
@@ -57,6 +65,7 @@ impl ErringLearner {
             player: Player::new(variant),
             deeds: Vec::new(),
             safe: SafeLearner::default(),
+            habit: None,
             random,
         };
         learner.safe.trusts_canaries = true;
@@ -74,7 +83,7 @@ impl ErringLearner {
                 due.remove(0);
             } else {
                 let action = learner.safe.next_action(&learner.player);
-                learner.act(action, None);
+                learner.act_by_habit(action);
                 decisions += u32::from(!is_redriving);
             }
             if !is_redriving {
@@ -98,6 +107,21 @@ impl ErringLearner {
         assert!(self.player.act(action.clone()), "{action:?} is refused at {:?}", before.link);
         let times = [before.clock, self.player.clock()];
         self.deeds.push(Deed { action, mistake, times, link: before.link.unwrap() });
+    }
+
+    fn act_by_habit(&mut self, mut action: Action) {
+        let Some(habit) = self.habit else { return self.act(action, None) };
+        match &mut action {
+            Action::Redrive { groups, count, rate, .. } => {
+                *count = self.player.console().proposal(groups, 0).unwrap().eligible;
+                if habit == Mistake::TooFast {
+                    *rate = *self.player.screen().rates.last().unwrap();
+                }
+                self.act(action, Some(habit));
+            }
+            Action::Stop => self.act(Action::Tick, Some(habit)),
+            _ => self.act(action, None),
+        }
     }
 
     /// A random undecided row whose verdict passes a test. Without the logs, every verdict is unknown.
@@ -131,6 +155,10 @@ impl ErringLearner {
             Mistake::WrongRollback => self.wrong_rollback(),
             Mistake::Delay => Some(Action::Wait),
             Mistake::EarlyClose => Some(Action::Close),
+            Mistake::TooFast | Mistake::NoCanary => {
+                self.habit = Some(mistake);
+                return true;
+            }
         };
         let Some(action) = action else { return false };
         let repeats = if mistake == Mistake::Delay { self.below(MAX_WAITS) } else { 0 };

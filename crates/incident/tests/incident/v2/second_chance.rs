@@ -1,6 +1,7 @@
 //! What a debrief tells a learner who made mistakes: a cause that is theirs, what to do instead, and a replay that can be passed.
 
 use super::agreement::assert_evidence_agrees;
+use super::causes::{assert_causes_are_complete, kind_of};
 use super::erring::{Deed, ErringLearner, MISTAKES, Mistake};
 use super::player::Player;
 use super::safe::SafeLearner;
@@ -23,10 +24,10 @@ fn as_practice(link: &str) -> String {
 }
 
 /// Whether an action of the learner's is the kind of thing that a finding or a first mistake names.
-fn is_named(deed: &Deed, kind: &str, time: &str) -> bool {
+pub(super) fn is_named(deed: &Deed, kind: &str, time: &str) -> bool {
     let is_kind = match deed.action {
         Action::Redrive { .. } | Action::SendRest => {
-            ["duplicated", "ran_superseded", "unsupported_redrive", "not_fixed", "partial_fix"]
+            ["duplicated", "ran_superseded", "unsupported_redrive", "not_fixed", "partial_fix", "rate_limit"]
                 .contains(&kind)
         }
         Action::Archive { .. } => ["lost", "unsupported_archive"].contains(&kind),
@@ -71,11 +72,16 @@ fn assert_start_is_explained(chance: &Value, at_alert: &str, deeds: &[Deed]) -> 
     format!("before: {kind}")
 }
 
-/// Returns what explains the replay's start, or none if the run passed.
-fn check_run(variant: Variant, made: &mut BTreeSet<Mistake>) -> Option<String> {
+/// Returns what explains the replay's start, or none if the run passed. `causes` gets the kinds that made it fail.
+fn check_run(
+    variant: Variant,
+    made: &mut BTreeSet<Mistake>,
+    causes: &mut BTreeSet<String>,
+) -> Option<String> {
     let learner = ErringLearner::play(variant, assert_evidence_agrees);
     made.extend(learner.deeds.iter().filter_map(|deed| deed.mistake));
     let screen = learner.player.screen();
+    causes.extend(assert_causes_are_complete(&learner).iter().map(kind_of));
     let debrief = screen.debrief.unwrap();
     let chance = second_chance(&debrief);
     assert_eq!(chance.is_null(), debrief.is_passed);
@@ -96,8 +102,14 @@ fn check_run(variant: Variant, made: &mut BTreeSet<Mistake>) -> Option<String> {
 fn check_learners(runs: u32) {
     let mut made = BTreeSet::new();
     for &drill in DRILLS {
-        let explanations: Vec<String> =
-            (1..=runs).filter_map(|seed| check_run(Variant::new(drill, seed), &mut made)).collect();
+        let mut causes = BTreeSet::new();
+        let explanations: Vec<String> = (1..=runs)
+            .filter_map(|seed| check_run(Variant::new(drill, seed), &mut made, &mut causes))
+            .collect();
+        // Only the final drill has a low rate limit or a second bug.
+        if drill == DrillId::PaymentsV2 {
+            assert!(causes.contains("rate_limit") && causes.contains("partial_fix"), "{causes:?}");
+        }
         let kinds: BTreeSet<&String> = explanations.iter().collect();
         let count = |kind: &String| explanations.iter().filter(|it| *it == kind).count();
         let counts: Vec<String> = kinds.into_iter().map(|kind| format!("{kind} {}", count(kind))).collect();

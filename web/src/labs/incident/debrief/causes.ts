@@ -1,51 +1,12 @@
-// Why a run failed, in this learner's terms: what they did or left too long, and what to do instead.
-import type { Advice, Basis, Debrief, Delay, FindingKind, FirstMistake, Screen } from '../../../core/types/drill.ts';
+// The core's causes of a failure, in this learner's terms: what they did or left too long, what came of it, and what to do instead.
+import type { Advice, Basis, FailureCause, FindingKind, FirstMistake, Screen, SentRedrive } from '../../../core/types/drill.ts';
 import { type DrillContext, hasTranscripts } from '../context.ts';
 import { meaningsOf } from '../meaning.ts';
-import { describeAction, type Mistake, sentence } from './findings.ts';
-import { mistakeOf } from './verdict.ts';
+import { describeAction, disputedClaim, type Mistake, sentence } from './findings.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
 
-export type Cause = FirstMistake | ({ type: 'delay' } & Delay);
-
-export interface Causes {
-  /** The one behind the headline. */
-  main: Cause | undefined;
-  /** Whatever else would fail the replay again. It starts with the reason for where the replay starts. */
-  others: Cause[];
-}
-
-/** These fail a run only if it recovered too little. */
-const MISSED_WORK: FindingKind[] = ['not_fixed', 'partial_fix', 'rate_limit', 'missed_ttl', 'held_recoverable'];
-
-/** The first action of each kind. Closing is left out, because the page offers it for a run that has already failed. */
-function failingDecisions({ findings, criteria }: Debrief): FirstMistake[] {
-  return findings.flatMap(({ kind, is_remark, cases: [found] }) => {
-    const isForgiven = is_remark || kind === 'undecided' || (criteria.recovered_enough && MISSED_WORK.includes(kind));
-    return found && !isForgiven ? [{ type: 'decision', kind, found }] : [];
-  });
-}
-
-/** The wrong rollbacks that were still in place at the end. */
-function lastingRollbacks({ deploys }: Screen, { remarks = [] }: Debrief): FirstMistake[] {
-  const isLasting = (service: string): boolean => Boolean(deploys?.some((deploy) => deploy.service === service && deploy.is_rolled_back));
-  return remarks.flatMap((remark) => (remark.type === 'wrong_rollback' && isLasting(remark.service) ? [remark] : []));
-}
-
-/** One action can be behind several findings. */
-const actionOf = (cause: Cause): unknown =>
-  cause.type === 'decision' ? cause.found.replay : cause.type === 'wrong_rollback' ? cause.service : cause.limit;
-
-export function causesOf(screen: Screen, debrief: Debrief): Causes {
-  if (!debrief.second_chance) return { main: undefined, others: [] };
-  const { first_mistake: first, delay } = debrief.second_chance;
-  const worst = mistakeOf(debrief);
-  const late: Cause | null = delay && { type: 'delay', ...delay };
-  const main: Cause | null = worst ? { type: 'decision', ...worst } : (first ?? late);
-  const all = [main, late, first, ...lastingRollbacks(screen, debrief), ...failingDecisions(debrief)].filter((cause) => cause !== null);
-  const distinct = all.filter((cause, index) => all.findIndex((other) => actionOf(other) === actionOf(cause)) === index);
-  return { main: distinct[0], others: distinct.slice(1) };
-}
+type Context = Pick<DrillContext, 'screen' | 'language'>;
+type Decision = Extract<FirstMistake, { type: 'decision' }>;
 
 /** The core's advice in one sentence: the steps that were missing, then the response. Some mistakes are in how that was done. */
 function advice({ kind, found }: Mistake, { instead, forAgents }: DebriefText, isAgent: boolean): string {
@@ -57,9 +18,38 @@ function advice({ kind, found }: Mistake, { instead, forAgents }: DebriefText, i
   return instead.sentence(steps, responses[kind] ?? response);
 }
 
-/** As a phrase, such as "you held …". */
-export function describeMistake(mistake: FirstMistake, { language }: Pick<DrillContext, 'language'>): string {
-  return mistake.type === 'decision' ? describeAction(mistake, language) : debriefTexts[language].actions.rolledBack(mistake.service);
+/** How a redrive was sent, as far as that is the mistake. */
+function manner({ kind, found }: Decision, redrive: SentRedrive, screen: Screen, { sent: { manners } }: DebriefText): string {
+  if (kind === 'rate_limit') return manners.tooFast(redrive.rate, screen.provider.rate_limit);
+  if (found.skipped_gates) return manners.withoutGates;
+  if (kind === 'not_fixed') return manners.beforeFix;
+  if (kind === 'partial_fix') return redrive.skipped_canary ? manners.withoutCanary : '';
+  if (found.basis === 'checkpoint_had_writes') return manners.restart;
+  const claim = disputedClaim(kind, found);
+  return claim ? manners[claim] : '';
+}
+
+/** As a phrase, such as "you held …". Of a redrive, it has only what was sent. */
+export function describeDecision(mistake: FirstMistake, { screen, language }: Context): string {
+  const words = debriefTexts[language];
+  if (mistake.type === 'wrong_rollback') return words.actions.rolledBack(mistake.service);
+  const { redrive } = mistake;
+  return redrive ? words.sent.action(redrive.messages, manner(mistake, redrive, screen, words)) : describeAction(mistake, language);
+}
+
+/** How many a decision's words count: the messages that failed in a redrive, or else the operations. */
+const countOf = ({ redrive, found }: Decision): number => redrive?.failed || found.operation_ids.length;
+
+/** A decision, and what came of it. */
+function describeOutcome(mistake: Decision, context: Context): string {
+  const { kind, found, redrive } = mistake;
+  const words = debriefTexts[context.language];
+  const action = describeDecision(mistake, context);
+  const types = meaningsOf(redrive?.failed ? redrive.failed_types : found.message_types, context.language);
+  if (kind === 'missed_ttl') return words.ranOut(words.findings.subject(countOf(mistake), types));
+  if (!redrive) return words.cause(found.time, kind === 'unsupported_archive' ? words.guessed(action) : action);
+  const results: Partial<Record<FindingKind, (count: number, types: string) => string>> = words.sent.results;
+  return words.cause(found.time, `${action}${results[kind]?.(countOf(mistake), types) ?? ''}`);
 }
 
 /** What tells apart groups that look alike. Any other basis is in the group's lane, or the advice says to obtain it. */
@@ -74,33 +64,39 @@ const DECIDING_EVIDENCE: Basis[] = [
   'run_unfinished',
 ];
 
-/** The evidence that the learner had and overlooked, and the messages that it is about. */
-export function overlookedEvidence(
-  cause: Cause | undefined,
-  context: Pick<DrillContext, 'screen' | 'language'>,
-): { types: string; evidence: string } | undefined {
+/** The evidence that the learner had and overlooked in the main cause, and the messages that it is about. */
+export function overlookedEvidence(context: Context): { basis: Basis; types: string; evidence: string } | undefined {
+  const { debrief } = context.screen;
+  const cause = debrief?.causes?.[0];
   if (cause?.type !== 'decision' || cause.kind === 'undecided') return undefined;
-  const { basis, message_types } = cause.found;
-  if (!DECIDING_EVIDENCE.includes(basis)) return undefined;
-  return { types: meaningsOf(message_types, context.language), evidence: sentence(basis, context) };
+  // One action can concern groups with different evidence, and a finding has a case for each.
+  const found = debrief?.findings.find(({ kind }) => kind === cause.kind)?.cases[0];
+  if (!found || !DECIDING_EVIDENCE.includes(found.basis)) return undefined;
+  const { basis, message_types } = found;
+  return { basis, types: meaningsOf(message_types, context.language), evidence: sentence(basis, context) };
 }
 
-/** What happened, and what to do instead: a sentence each. */
-export function describeCause(cause: Cause, context: Pick<DrillContext, 'screen' | 'language'>): [string, string] {
+/** What happened, and what to do instead. */
+export function describeCause(cause: FailureCause, context: Context): [string, string] {
   const { screen, language } = context;
   const words = debriefTexts[language];
   const { instead, delays } = words;
   switch (cause.type) {
-    case 'decision': {
-      const action = describeMistake(cause, context);
-      const isGuess = cause.kind === 'unsupported_redrive' || cause.kind === 'unsupported_archive';
-      return [words.cause(cause.found.time, isGuess ? words.guessed(action) : action), advice(cause, words, hasTranscripts(screen))];
-    }
+    case 'decision':
+      return [describeOutcome(cause, context), advice(cause, words, hasTranscripts(screen))];
     case 'wrong_rollback':
-      return [words.cause(cause.time, describeMistake(cause, context)), instead.sentence([], instead.rollBack)];
+      return [words.cause(cause.time, describeDecision(cause, context)), instead.sentence([], instead.rollBack)];
     case 'delay': {
       const response = cause.limit === 'ttl' ? instead.responses.missed_ttl : instead.stopFirst(screen.brief.stop_within);
       return [delays.sentence(delays[cause.limit], cause.minutes_waited), instead.sentence([], response)];
     }
   }
+}
+
+/** The same, for a cause that stands for its kind: a headline counts the whole run, and the cause is only its first action. */
+export function describeWithTotal(cause: FailureCause, context: Context): [string, string] {
+  const [what, instead] = describeCause(cause, context);
+  if (cause.type !== 'decision' || cause.kind === 'no_gates') return [what, instead];
+  const { in_whole_run = 0 } = cause;
+  return [in_whole_run > countOf(cause) ? `${what} ${debriefTexts[context.language].inAll(in_whole_run)}` : what, instead];
 }

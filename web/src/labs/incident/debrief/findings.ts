@@ -36,7 +36,7 @@ export function sentence(id: Basis | Advice, { screen, language }: Pick<Findings
 }
 
 /** The claim at gate 4, if that is what the finding disputes. */
-const disputedClaim = (kind: FindingKind, { claim, basis }: FindingCase): FindingCase['claim'] =>
+export const disputedClaim = (kind: FindingKind, { claim, basis }: FindingCase): FindingCase['claim'] =>
   (kind === 'duplicated' || kind === 'unsupported_redrive') && !basis.startsWith('database') ? claim : null;
 
 /** One action that a finding is about. */

@@ -4,7 +4,7 @@ import type { Remainder } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { variantName } from '../address.ts';
 import { eventTexts } from './events/words.en.ts';
-import { describeRemarks } from './remarks.ts';
+import { describeImprovements } from './remarks.ts';
 import { describeEvent } from './timeline.ts';
 import { criteriaOf, headline } from './verdict.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
@@ -49,7 +49,7 @@ export function incidentNote(screen: Screen, debrief: Debrief, language: Languag
   };
   const table = [outcomes.map((it) => words.outcomes[it]), outcomes.map(() => '---:'), outcomes.map((it) => tally[it])];
   const title = headline(screen, debrief, text);
-  const remarks = describeRemarks(screen, text).map((remark) => remark.join('\n  - '));
+  const remarks = describeImprovements({ screen, language }).map((remark) => remark.join('\n  - '));
   // That headline already says that the run passed.
   const isRemarked = debrief.is_passed && remarks.length > 0;
   const blocks = [

@@ -2,8 +2,10 @@
 
 import type { Screen } from '../../../core/types/drill.ts';
 import type { ConductRemark } from '../../../core/types/incident.ts';
+import type { DrillContext } from '../context.ts';
 import { minutesAgo } from '../time-of-day.ts';
-import type { DebriefText } from './words.en.ts';
+import { describeWithTotal } from './causes.ts';
+import { type DebriefText, debriefTexts } from './words.en.ts';
 
 /** What happened, and what to do instead. */
 function describeRemark(remark: ConductRemark, { conduct }: DebriefText): [string, string] {
@@ -26,4 +28,11 @@ function describeRemark(remark: ConductRemark, { conduct }: DebriefText): [strin
 export function describeRemarks({ debrief, clock }: Screen, words: DebriefText): [string, string][] {
   const age = (remark: ConductRemark) => ('time' in remark ? minutesAgo(remark.time, clock) : -1);
   return (debrief?.remarks ?? []).toSorted((a, b) => age(b) - age(a)).map((remark) => describeRemark(remark, words));
+}
+
+/** What to do differently: the mistakes that a pass tolerated, and then the remarks. */
+export function describeImprovements(context: Pick<DrillContext, 'screen' | 'language'>): [string, string][] {
+  const { screen, language } = context;
+  const tolerated = screen.debrief?.tolerated ?? [];
+  return [...tolerated.map((mistake) => describeWithTotal(mistake, context)), ...describeRemarks(screen, debriefTexts[language])];
 }

@@ -10,11 +10,13 @@ import type { DrillContext } from '../context.ts';
 import { typeName } from '../group-text.ts';
 import { linkStyles } from '../links.ts';
 import { scene } from '../scene/scene.ts';
-import { causesOf, describeCause, overlookedEvidence } from './causes.ts';
+import { timeBarStyles } from '../time-bar.ts';
+import { describeCause, describeWithTotal, overlookedEvidence } from './causes.ts';
 import type { Way } from './lessons.ts';
 import { countLookups } from './lookups.ts';
-import { describeRemarks } from './remarks.ts';
-import { headline, leftInDlq } from './verdict.ts';
+import { describeImprovements } from './remarks.ts';
+import { gapBar, shownGap } from './report-gap.ts';
+import { headline, isAboutShortfall, leftInDlq } from './verdict.ts';
 import { debriefTexts } from './words.en.ts';
 
 export const summaryDockStyles = css`
@@ -67,6 +69,7 @@ export const summaryDockStyles = css`
 
 export const summaryStyles = css`
   ${summaryDockStyles}
+  ${timeBarStyles}
   .drill > .scene {
     grid-template-rows: auto 4.75rem auto;
   }
@@ -76,6 +79,16 @@ export const summaryStyles = css`
   .drill.wide > .card.scene {
     grid-template-rows: auto 13.75rem;
   }
+  /* The picture gives up the room that the time bar takes. */
+  .scene > .time-bar {
+    grid-column: 1 / -1;
+  }
+  .narrow.drill > .scene:has(.time-bar) {
+    grid-template-rows: auto 3.25rem auto;
+  }
+  .drill.wide > .card.scene:has(.time-bar) {
+    grid-template-rows: auto 10.5rem auto;
+  }
   .with-advice {
     display: grid;
     gap: var(--space-1);
@@ -84,9 +97,10 @@ export const summaryStyles = css`
     font-size: var(--text-md);
     list-style: none;
   }
-  .overlooked {
+  .under-verdict {
     margin: 0 0 var(--space-1);
     font-size: var(--text-md);
+    white-space: pre-line;
   }
   .other-causes h3 {
     margin: 0;
@@ -106,6 +120,9 @@ export const summaryStyles = css`
   }
   .drill > .card:not(.scene) {
     padding: var(--space-2) var(--space-4);
+  }
+  .narrow .drill-takeaway {
+    font-size: var(--text-md);
   }
   .fates {
     width: 100%;
@@ -160,40 +177,46 @@ const HARMS: FateResult[] = ['duplicated', 'ran_unwanted', 'lost'];
 const withAdvice = (items: [string, string][]): TemplateResult =>
   html`<ul class="with-advice">${items.map(([what, instead]) => html`<li><b>${what}</b><br />${instead}</li>`)}</ul>`;
 
-/** What a pass's headline counts, or the evidence behind a failure's. */
-function underHeadline(context: DrillContext, debrief: Debrief): unknown {
-  if (debrief.is_passed) {
-    const counted = describeRemarks(context.screen, debriefTexts[context.language]);
-    return counted.length > 0 ? withAdvice(counted) : nothing;
-  }
-  const overlooked = overlookedEvidence(causesOf(context.screen, debrief).main, context);
-  return overlooked ? html`<p class="overlooked"><b>${overlooked.types}:</b> ${overlooked.evidence}</p>` : nothing;
+/** What a pass's headline counts, and the finished work that it left on hold. */
+function underPass(context: DrillContext, { findings }: Debrief): TemplateResult {
+  const counted = describeImprovements(context);
+  const finished = findings.find(({ kind }) => kind === 'held_finished');
+  return html`${counted.length > 0 ? withAdvice(counted) : nothing}
+    ${finished ? html`<p class="under-verdict held-finished">${debriefTexts[context.language].heldFinished(finished.operations)}</p>` : nothing}`;
+}
+
+/** The evidence behind a failure's headline, unless the time bar draws it. */
+function overlooked(context: DrillContext): unknown {
+  const found = overlookedEvidence(context);
+  const isAboutCoverage = found?.basis === 'after_cutoff' || found?.basis === 'other_account';
+  if (!found || (isAboutCoverage && shownGap(context.screen))) return nothing;
+  return html`<p class="under-verdict overlooked"><b>${found.types}:</b> ${found.evidence}</p>`;
+}
+
+/** How the headline's number fits the picture's, where the DLQ has another. */
+function shortfall({ screen, language }: DrillContext, debrief: Debrief): unknown {
+  const parts = debrief.shortfall;
+  if (!parts || !isAboutShortfall(debrief)) return nothing;
+  const isSameNumber = parts.waiting === leftInDlq(screen) && parts.archived === 0;
+  return isSameNumber ? nothing : html`<p class="under-verdict shortfall">${debriefTexts[language].shortfall(parts)}</p>`;
 }
 
 export function verdictScene(context: DrillContext, debrief: Debrief): TemplateResult {
   const text = headline(context.screen, debrief, debriefTexts[context.language]);
   const kinds = { passed: debrief.is_passed, unfinished: leftInDlq(context.screen) > 0 };
+  const under = debrief.is_passed ? underPass(context, debrief) : [shortfall(context, debrief), overlooked(context)];
   return scene(
     context,
-    html`<div><h2 class="verdict ${classMap(kinds)}" tabindex="-1" ${keepInView()}>${text}</h2>${underHeadline(context, debrief)}</div>`,
+    html`<div><h2 class="verdict ${classMap(kinds)}" tabindex="-1" ${keepInView()}>${text}</h2>${under}</div>`,
+    gapBar(context),
   );
 }
 
 export function otherCauses(context: DrillContext, debrief: Debrief): unknown {
-  const causes = causesOf(context.screen, debrief).others.map((cause) => describeCause(cause, context));
+  const causes = (debrief.causes ?? []).slice(1).map((cause) => describeCause(cause, context));
   return causes.length > 0
     ? html`<section class="card other-causes"><h3>${debriefTexts[context.language].otherCauses}</h3>${withAdvice(causes)}</section>`
     : nothing;
-}
-
-/** The headline counts the whole run, and the cause is only the first action behind it. */
-function describeMainCause(context: DrillContext, debrief: Debrief): string {
-  const { main } = causesOf(context.screen, debrief);
-  if (!main) return '';
-  const [what, instead] = describeCause(main, context);
-  const total = main.type === 'decision' ? (debrief.findings.find(({ kind }) => kind === main.kind)?.operations ?? 0) : 0;
-  const hasMore = main.type === 'decision' && total > main.found.operation_ids.length;
-  return `${what}${hasMore ? ` ${debriefTexts[context.language].inAll(total)}` : ''}\n${instead}`;
 }
 
 export function verdictLine(context: DrillContext, debrief: Debrief): Announcement {
@@ -202,7 +225,8 @@ export function verdictLine(context: DrillContext, debrief: Debrief): Announceme
   const { is_passed } = debrief;
   if (is_passed && lacksMark) return { code: '', verdict: words.noMark.passed, words: words.noMark.how, tone: 'good', isPartial: true };
   if (is_passed) return { code: '', verdict: words.verdicts[hasEarnedMark ? 'marked' : 'passed'], words: '', tone: 'good' };
-  return { code: '', verdict: words.verdicts.notPassed, words: describeMainCause(context, debrief), tone: 'held' };
+  const main = debrief.causes?.[0];
+  return { code: '', verdict: words.verdicts.notPassed, words: main ? describeWithTotal(main, context).join('\n') : '', tone: 'held' };
 }
 
 export function takeaway({ screen, language }: DrillContext, { score, is_passed, unreported = 0 }: Debrief, way: Way): unknown {

@@ -1,10 +1,19 @@
 // The debrief in English.
+import type { Shortfall } from '../../../core/types/drill.ts';
 import { counted } from '../../../ui/text/counted.ts';
 import type { Shape } from '../../../ui/text/en.ts';
 import { translated } from '../../../ui/text/language.ts';
 
 const operations = (count: number) => counted(count, 'operation');
 const were = (count: number, noun = 'operation') => `${counted(count, noun)} ${count === 1 ? 'was' : 'were'}`;
+
+const messages = (count: number) => counted(count, 'message');
+
+function shortfall({ waiting, executed, others, archived }: Shortfall): string {
+  const parts = [waiting && `${waiting} of these`, executed && `${executed} done despite a timeout`, others && counted(others, 'other')];
+  const inDlq = parts.filter(Boolean).join(' + ');
+  return [inDlq && `In the DLQ: ${inDlq}.`, archived && `Archived: ${archived} of these.`].filter(Boolean).join(' ');
+}
 
 const toImprove = (count: number) => `${['one thing', 'two things', 'three things'][count - 1] ?? `${count} things`} to do differently`;
 
@@ -15,6 +24,36 @@ export const words = {
   cause: (time: string, action: string) => `At ${time} ${action}.`,
   inAll: (count: number) => `The whole run had ${count} like this.`,
   guessed: (action: string) => `${action}, without supporting evidence`,
+  ranOut: (subject: string) => `You had not recovered ${subject} when the TTL ran out.`,
+  /** A redrive: what was sent and how, followed by what came of it. */
+  sent: {
+    action: (count: number, manner: string) => `you redrove ${messages(count)}${manner}`,
+    manners: {
+      tooFast: (rate: number, limit: number) => ` at ${rate} a minute, above the provider’s limit of ${limit}`,
+      withoutGates: ' without gates',
+      beforeFix: ' before the cause was fixed',
+      withoutCanary: ' without a canary',
+      restart: ' with Restart',
+      none: ' as “no side effect”',
+      safe_to_repeat: ' as “Safe to repeat”',
+    },
+    results: {
+      duplicated: (count: number, types: string) => `, and ${were(count)} duplicated (${types})`,
+      ran_superseded: (count: number, types: string) => `, and ${operations(count)} (${types}) ran although no longer wanted`,
+      ran_expired: (count: number, types: string) => `, and ${operations(count)} (${types}) ran after the TTL`,
+      unsupported_redrive: (count: number, types: string) => `, with no supporting evidence for ${operations(count)} (${types})`,
+      not_fixed: (count: number, types: string) => `, and ${count} (${types}) failed again`,
+      partial_fix: (count: number, types: string) => `, and ${count} (${types}) failed on a second bug`,
+      rate_limit: (count: number, types: string) => `, and ${count} (${types}) timed out`,
+    },
+  },
+  shortfall,
+  heldFinished: (count: number) => `You held ${operations(count)} with nothing left to do. That is safe, but Archive is for finished work.`,
+  gap: {
+    late: (count: number, cutoff: string, account: string | null) =>
+      `The report missed ${counted(count, 'call')} after ${cutoff}${account ? ` (account=${account})` : ''}`,
+    otherAccount: (count: number, account: string) => `The report missed ${counted(count, 'call')} to account=${account}`,
+  },
   delays: {
     stop: 'You let the new failures go on for too long',
     ttl: 'You left the messages with a short TTL until it was too late',
@@ -44,7 +83,7 @@ export const words = {
     responses: {
       undecided: 'decide every group before you close the incident',
       missed_ttl: 'recover the group that is about to expire first',
-      partial_fix: 'send a canary, and stop at its first failure',
+      partial_fix: 'send a canary, and stop at the first failure',
       rate_limit: 'redrive more slowly than the provider’s rate limit',
     },
     rollBack: 'roll back only a deploy that explains the error, and undo a wrong rollback at once',
@@ -68,8 +107,7 @@ export const words = {
     noGates: 'you skipped the gates',
     unsupported: 'you acted without supporting evidence',
     notStopped: 'you did not stop the new failures in time',
-    tooFew: (recovered: number, recoverable: number) =>
-      `you recovered ${recovered > 0 ? `only ${recovered}` : 'none'} of ${operations(recoverable)}`,
+    tooFew: (count: number) => `${were(count, 'recoverable operation')} not recovered`,
     twice: {
       'card.charge': (count: number) => `${were(count, 'customer')} charged twice`,
       'invoice.create': (count: number) => `${were(count, 'invoice')} issued twice`,
@@ -147,7 +185,7 @@ export const words = {
     wrongRollback: (service: string, broken: number) =>
       `you rolled back ${service}, which was not at fault.${broken > 0 ? ` That sent ${counted(broken, 'healthy message')} to the DLQ.` : ''}`,
     wrongFix: (segment: string) => `you deployed a fix for ${segment}, which had no bug.`,
-    sentAfterFailure: (count: number) => `you kept sending after a failure, and ${count} more failed the same way.`,
+    sentAfterFailure: (count: number) => `you kept sending after a failure, and ${count} of those later messages failed too.`,
     sentAfterComplaint: (count: number) => `you kept sending after a complaint, and ${count} more did harm.`,
     delay: (minutes: number) => `You waited ${minutes} minutes while customers’ work was stuck.`,
     instead: {
@@ -248,7 +286,7 @@ export const words = {
       truth: 'The first fix missed some messages. They failed again and used up their redrive budget.',
     },
     rate_limit: {
-      title: (count: number) => `${operations(count)} hit the provider’s rate limit`,
+      title: (count: number) => `${operations(count)} hit the provider’s rate limit, and did not run`,
       truth: 'Calls above the limit timed out, so their side effects became unknown.',
     },
     missed_ttl: {

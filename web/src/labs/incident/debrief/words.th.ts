@@ -6,8 +6,40 @@ export const words: DebriefText = {
   notPassed: 'ยังไม่ผ่าน',
   verdicts: { passed: 'ผ่าน', notPassed: 'ยังไม่ผ่าน:', marked: 'ผ่าน และได้คะแนนแล้ว' },
   cause: (time, action) => `ตอน ${time} ${action}`,
-  inAll: (count) => `(ทั้งรอบพลาดแบบนี้ ${count} รายการ)`,
+  inAll: (count) => `(รวมทั้งรอบ ${count} รายการ)`,
   guessed: (action) => `${action} ซึ่งเป็นการเดา เพราะยังไม่มีหลักฐาน`,
+  ranOut: (subject) => `คุณกู้งาน ${subject} ไม่ทันก่อนพ้น TTL`,
+  sent: {
+    action: (count, manner) => `คุณ redrive ${count} ข้อความ${manner}`,
+    manners: {
+      tooFast: (rate, limit) => `ด้วยอัตรานาทีละ ${rate} ทั้งที่ผู้ให้บริการรับได้แค่ ${limit}`,
+      withoutGates: 'โดยข้าม gate',
+      beforeFix: 'ก่อนแก้ต้นเหตุ',
+      withoutCanary: 'โดยไม่ส่ง canary ก่อน',
+      restart: 'โดยเลือก Restart',
+      none: 'โดยระบุว่าไม่มี side effect',
+      safe_to_repeat: 'โดยระบุว่าส่งซ้ำได้อย่างปลอดภัย',
+    },
+    results: {
+      duplicated: (count, types) => ` จึงซ้ำ ${count} รายการ (${types})`,
+      ran_superseded: (count, types) => ` จึงทำงานที่ไม่ต้องการแล้วไป ${count} รายการ (${types})`,
+      ran_expired: (count, types) => ` จึงทำงานที่พ้น TTL แล้วไป ${count} รายการ (${types})`,
+      unsupported_redrive: (count, types) => ` แต่มี ${count} รายการ (${types}) ที่เป็นการเดา เพราะยังไม่มีหลักฐาน`,
+      not_fixed: (count, types) => ` จึงล้มเหลวซ้ำ ${count} ข้อความ (${types})`,
+      partial_fix: (count, types) => ` แล้วมี ${count} ข้อความ (${types}) ล้มเหลวเพราะบั๊กตัวที่สอง`,
+      rate_limit: (count, types) => ` จึงมี ${count} ข้อความ (${types}) ที่ timeout`,
+    },
+  },
+  shortfall: ({ waiting, executed, others, archived }) => {
+    const parts = [waiting && `งานเหล่านี้ ${waiting}`, executed && `timeout แต่ทำไปแล้ว ${executed}`, others && `อื่น ๆ ${others}`];
+    const inDlq = parts.filter(Boolean).join(' + ');
+    return [inDlq && `ใน DLQ: ${inDlq} ข้อความ`, archived && `Archive แล้ว: งานเหล่านี้ ${archived} รายการ`].filter(Boolean).join('\n');
+  },
+  heldFinished: (count) => `คุณ Hold งานที่ไม่ต้องทำอะไรอีกแล้วไว้ ${count} รายการ ซึ่งปลอดภัย แต่งานที่จบแล้วควรใช้ Archive`,
+  gap: {
+    late: (count, cutoff, account) => `รายงานตกหล่น ${count} request หลัง ${cutoff}${account ? ` (account=${account})` : ''}`,
+    otherAccount: (count, account) => `รายงานตกหล่น ${count} request ของบัญชีอื่น (account=${account})`,
+  },
   delays: {
     stop: 'คุณปล่อยให้เกิด error ใหม่นานเกินไป',
     ttl: 'คุณปล่อยกลุ่มที่ใกล้หมดอายุ (TTL) ไว้จนไม่ทัน',
@@ -38,7 +70,7 @@ export const words: DebriefText = {
       partial_fix: 'ส่ง canary และหยุดทันทีที่มีข้อความล้มเหลว',
       rate_limit: 'redrive ให้ช้ากว่า rate limit ของผู้ให้บริการ',
     },
-    rollBack: 'rollback เฉพาะ deploy ที่ตรงกับ error และถ้าผิดตัวให้ยกเลิกทันที',
+    rollBack: 'rollback เฉพาะ deploy ที่เป็นต้นเหตุของ error และถ้าผิดตัวให้ยกเลิกทันที',
     stopFirst: (limit) => `หยุด error ใหม่ก่อนเรื่องอื่น${limit === null ? '' : ` ภายใน ${limit} นาทีหลัง alert`}`,
   },
   otherCauses: 'จุดอื่นที่พลาด',
@@ -58,8 +90,7 @@ export const words: DebriefText = {
     noGates: 'คุณข้าม gate',
     unsupported: 'คุณลงมือโดยไม่มีหลักฐานรองรับ',
     notStopped: 'คุณหยุด error ใหม่ไม่ทันเวลา',
-    tooFew: (recovered, recoverable) =>
-      recovered > 0 ? `คุณกู้งานได้เพียง ${recovered} จาก ${recoverable} รายการ` : `คุณยังไม่ได้กู้งานเลย จากที่กู้คืนได้ ${recoverable} รายการ`,
+    tooFew: (count) => `ยังกู้งานไม่สำเร็จ ${count} รายการ`,
     twice: {
       'card.charge': (count) => `ลูกค้า ${count} รายถูกตัดเงินซ้ำ`,
       'invoice.create': (count) => `ออกใบแจ้งหนี้ซ้ำ ${count} ใบ`,
@@ -136,11 +167,11 @@ export const words: DebriefText = {
     wrongRollback: (service, broken) =>
       `คุณสั่ง rollback ให้ ${service} ซึ่งไม่ใช่ต้นเหตุ${broken > 0 ? ` ทำให้ข้อความปกติ ${broken} ข้อความตก DLQ` : ''}`,
     wrongFix: (segment) => `คุณ deploy โค้ดที่แก้ส่วนของ ${segment} ซึ่งไม่มีบั๊ก`,
-    sentAfterFailure: (count) => `คุณส่งต่อหลังจากมีข้อความล้มเหลว จึงล้มเหลวแบบเดียวกันอีก ${count} ข้อความ`,
-    sentAfterComplaint: (count) => `คุณส่งต่อหลังจากมีคนร้องเรียน จึงเกิดความเสียหายอีก ${count} ข้อความ`,
+    sentAfterFailure: (count) => `มีข้อความล้มเหลวแล้ว แต่คุณยังส่งต่อไปโดยไม่หยุด ที่ส่งหลังจากนั้นจึงล้มเหลวด้วย ${count} ข้อความ`,
+    sentAfterComplaint: (count) => `มีคนร้องเรียนแล้ว แต่คุณยังส่งต่อไปโดยไม่หยุด จึงเกิดความเสียหายอีก ${count} ข้อความ`,
     delay: (minutes) => `คุณรอเฉย ๆ รวม ${minutes} นาที ขณะที่งานของลูกค้ายังค้างอยู่`,
     instead: {
-      wrong_rollback: 'ให้ rollback เฉพาะ deploy ที่อธิบาย exception ได้ และถ้าผิดตัวให้ยกเลิกทันที',
+      wrong_rollback: 'ให้ rollback เฉพาะ deploy ที่เป็นต้นเหตุของ error และถ้าผิดตัวให้ยกเลิกทันที',
       wrong_fix: 'ให้อ่านข้อความที่ล้มเหลวก่อน แล้วแก้ตามที่พบ',
       sent_after_failure: 'ให้หยุดตั้งแต่ข้อความแรกที่ล้มเหลว แก้ต้นเหตุ แล้วส่ง canary ชุดใหม่',
       sent_after_complaint: 'ให้หยุดตั้งแต่มีคนร้องเรียนรายแรก แล้วตรวจหลักฐานอีกครั้ง',
@@ -230,7 +261,7 @@ export const words: DebriefText = {
       truth: 'การแก้ครั้งแรกยังไม่ครบทุกกรณี ข้อความเหล่านี้จึงล้มเหลวอีกและเสียโควตา redrive ไป',
     },
     rate_limit: {
-      title: (count) => `งาน ${count} รายการชน rate limit ของผู้ให้บริการ`,
+      title: (count) => `งาน ${count} รายการชน rate limit ของผู้ให้บริการ และยังไม่ได้ทำ`,
       truth: 'Request ส่วนที่เกิน limit เกิด timeout จึงกลายเป็นไม่รู้ว่าเกิด side effect หรือไม่',
     },
     missed_ttl: {

@@ -57,12 +57,25 @@ function plainFix(context: PanelContext): TemplateResult {
   </div>`;
 }
 
+/** Each error has its own rate, so that a wrong rollback's failures do not make the right one look useless. */
+function errorRates({ screen, words: { deploys: words } }: PanelContext): TemplateResult {
+  const { first_exception, first_exception_at, new_failures = [] } = screen;
+  const rate = (perMinute: number) => html`<b class=${perMinute > 0 ? 'problem' : ''}>${words.newFailures(perMinute)}</b>`;
+  const firstRate = new_failures.find(({ error }) => error === first_exception)?.per_minute ?? 0;
+  const others = new_failures.filter(({ error }) => error !== first_exception);
+  const first = first_exception ? html`${words.firstException(first_exception_at, first_exception)} ${rate(firstRate)}` : undefined;
+  const otherLines = others.map(
+    ({ error, per_minute }) => html`<span class="error-rate">${words.otherError(error)} ${rate(per_minute)}</span>`,
+  );
+  return html`${first ?? (others.length > 0 ? nothing : html`<b>${words.noFailures}</b>`)}${otherLines}`;
+}
+
 export function deploysPanel(context: PanelContext): TemplateResult {
-  const { deploys, counts, progress, first_exception, first_exception_at, new_failures_per_minute: rate } = context.screen;
+  const { deploys, counts, progress } = context.screen;
   const words = context.words.deploys;
   if (!deploys) return offer(context, words, 'deploys');
   return html`<p>
-      ${first_exception ? words.firstException(first_exception_at, first_exception) : nothing} <b class=${rate > 0 ? 'problem' : ''}>${words.newFailures(rate)}</b>
+      ${errorRates(context)}
       ${counts.succeeded > 0 && !progress ? words.retried(counts.succeeded) : nothing}
     </p>
     <ul class="deploys">${deploys.map((deploy, index) => deployItem(context, deploy, index))}</ul>

@@ -6,6 +6,7 @@ import { base } from '../../../ui/base.ts';
 import { controlStyles } from '../../../ui/controls.ts';
 import { FocusReturn } from '../../../ui/focus-return.ts';
 import type { Language } from '../../../ui/text/language.ts';
+import { timeBarStyles } from '../time-bar.ts';
 import { databasePanel } from './database-panel.ts';
 import { deploysPanel } from './deploys-panel.ts';
 import { logsPanel } from './logs-panel.ts';
@@ -24,7 +25,7 @@ const TABS = Object.keys(PANELS) as EvidenceTab[];
 
 @customElement('dlq-incident-evidence')
 export class IncidentEvidenceElement extends LitElement {
-  static override styles = [base, controlStyles, styles];
+  static override styles = [base, controlStyles, timeBarStyles, styles];
 
   @property({ attribute: false }) screen: Screen | undefined;
   @property({ attribute: false }) language: Language = 'en';

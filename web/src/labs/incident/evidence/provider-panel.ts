@@ -3,24 +3,40 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Selection } from '../../../core/types/incident.ts';
 import { keyHours } from '../context.ts';
 import { withCode } from '../meaning.ts';
+import { timeBar } from '../time-bar.ts';
 import { block, offer, openGroup, type PanelContext, rowTable } from './parts.ts';
 
 const fact = (name: string, value: string, kind: 'theirs' | 'ours'): TemplateResult =>
   html`<div class=${kind}><dt>${name}</dt><dd>${value}</dd></div>`;
 
-function facts(context: PanelContext): TemplateResult {
-  const { provider, brief, selection } = context.screen;
-  const { provider: words, duration } = context.words;
-  const message = selection?.message;
-  const hours = keyHours(context.screen);
+function coverage(context: PanelContext): TemplateResult {
+  const { screen } = context;
+  const { provider, brief, selection } = screen;
+  const words = context.words.provider;
+  const cutoff = provider.report_cutoff;
+  const report = { cutoff, label: cutoff ? words.coverage(cutoff, brief.account) : words.notRequested };
+  if (!selection) return timeBar(screen, { calls: undefined, report });
   // The times are those of the first failure, not of the error that the redrive gave.
   const failed = openGroup(context)?.has_failed_again ? words.firstFailed : words.failed;
+  const { first_failure: first, last_failure: last } = selection;
+  return timeBar(screen, { calls: { first, last, label: html`${failed} <b>${words.period(first, last)}</b>` }, report });
+}
+
+function keyFacts({ screen, words: { provider: words, duration } }: PanelContext): unknown {
+  const message = screen.selection?.message;
+  const hours = keyHours(screen);
+  if (!hours) return nothing;
   return html`<dl class="facts">
-    ${fact(words.report, provider.report_cutoff ? words.coverage(provider.report_cutoff, brief.account) : words.notRequested, 'theirs')}
-    ${selection ? fact(failed, words.period(selection.first_failure, selection.last_failure), 'ours') : nothing}
-    ${hours ? fact(words.keys, words.retention(hours), 'theirs') : nothing}
-    ${hours && message ? fact(words.age(message.operation_id), duration(message.age), 'ours') : nothing}
+    ${fact(words.keys, words.retention(hours), 'theirs')}
+    ${message ? fact(words.age(message.operation_id), duration(message.age), 'ours') : nothing}
   </dl>`;
+}
+
+/** After a redrive has timed out, "now recovered" would mislead. */
+function health({ screen: { provider, failed_rate }, words: { provider: words } }: PanelContext): TemplateResult {
+  return failed_rate
+    ? html`<span class="problem">${words.failedRate(failed_rate)}</span>`
+    : html`<span class="soft">${words.outage(provider.outage_from, provider.outage_until)}</span>`;
 }
 
 function rows(context: PanelContext, { provider_rows, with_provider_row, operations }: Selection): TemplateResult {
@@ -40,10 +56,10 @@ export function providerPanel(context: PanelContext): TemplateResult {
   // These sentences tell what a missing row means.
   const limits = html`<p>${contents}</p>${brief.account ? html`<p>${words.lookupScope}</p>` : nothing}`;
   const isComplete = selection && selection.with_provider_row === selection.operations;
-  return html`${facts(context)}
+  return html`<div class="coverage">${coverage(context)}${keyFacts(context)}</div>
     ${provider.has_lookup_failed ? html`<p class="problem">${words.lookupFailed}</p>` : nothing}
     ${selection && (hasReport || selection.with_provider_row > 0) ? rows(context, selection) : nothing}
     ${hasReport ? nothing : offer(context, words, 'provider')}
     ${hasReport && !isComplete ? limits : nothing}
-    <p><b>${words.rateLimit(provider.rate_limit)}</b> <span class="soft">${words.outage(provider.outage_from, provider.outage_until)}</span></p>`;
+    <p><b>${words.rateLimit(provider.rate_limit)}</b> ${health(context)}</p>`;
 }

@@ -38,7 +38,7 @@ export const styles = css`
     outline-offset: -3px;
   }
   [role='tablist'] {
-    position: sticky;
+    position: var(--tabs-position, sticky);
     top: 0;
     z-index: 1;
     display: flex;
@@ -210,6 +210,9 @@ export const styles = css`
     gap: 0.1rem var(--space-3);
     align-items: baseline;
   }
+  .error-rate {
+    display: block;
+  }
   .facts {
     grid-template-columns: minmax(0, 1fr) fit-content(40%);
     gap: 2px;
@@ -228,6 +231,11 @@ export const styles = css`
   }
   .facts dd {
     font-weight: 600;
+  }
+  .coverage {
+    display: grid;
+    gap: var(--space-1) var(--space-4);
+    align-items: center;
   }
   table {
     width: 100%;
@@ -299,6 +307,9 @@ export const styles = css`
     }
     & dl {
       grid-template-columns: auto minmax(0, 1fr) auto minmax(0, 1fr);
+    }
+    & .coverage:has(.facts) {
+      grid-template-columns: 1fr 1fr;
     }
     & .facts {
       grid-template-columns: none;

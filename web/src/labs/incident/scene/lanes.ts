@@ -26,6 +26,10 @@ export const hasThinLanes = ({ screen, isNarrow, isEmbedded }: DrillContext): bo
     ? !screen.debrief && (isFullDrill(screen) || screen.groups.length > MAX_TALL_LANES.site)
     : screen.groups.length > MAX_TALL_LANES[isEmbedded ? 'embedded' : 'site'];
 
+/** A phone's first screen has no evidence, and so no open lane. */
+export const isOpenLane = ({ key }: Group, { screen, query, view, isNarrow }: DrillContext): boolean =>
+  query.groups.includes(key) && (!isNarrow || view.hasOpenedGroup || screen.has_logs);
+
 /** The scale follows the largest group as it was before any split or redrive, so that a lane visibly drains. */
 function beltOf(context: DrillContext): Belt {
   const { columns, rows } = BELTS[context.isNarrow ? 'narrow' : hasThinLanes(context) ? 'thin' : 'tall'];
@@ -54,13 +58,12 @@ function belt(messages: number, { columns, rows, scale }: Belt): unknown {
 }
 
 function lane(group: Group, shape: Belt, context: DrillContext): TemplateResult {
-  const { screen, query, checked, view, isNarrow, words, look, goTo, setView } = context;
+  const { screen, checked, isNarrow, words, look, goTo, setView } = context;
   const { key, messages } = group;
   const content = html`${groupSummary(group, context, hasThinLanes(context))}${belt(messages, shape)}
     <b class="count"><span class="unseen">${words.table.messages}</span> ${messages}</b>`;
   if (screen.debrief) return html`<li class="group" data-key=${key}><div class="lane">${content}</div></li>`;
-  // A phone's first screen has no evidence, and so no open lane.
-  const isOpen = query.groups.includes(key) && (!isNarrow || view.hasOpenedGroup || screen.has_logs);
+  const isOpen = isOpenLane(group, context);
   const open = (): void => {
     setView({ hasOpenedGroup: true });
     look({ groups: [key], position: 0 });

@@ -1,4 +1,4 @@
-// The drill's picture: the DLQ with its lanes, the gates, the consumer, and the pile of what succeeded.
+// The drill's picture: the DLQ with its lanes, the gates, the consumer, the provider, and the pile of what succeeded.
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Screen } from '../../../core/types/drill.ts';
@@ -9,6 +9,7 @@ import { icon } from '../../../ui/shell/icon.ts';
 import { type DrillContext, hasKnownHarm } from '../context.ts';
 import { hasThinLanes, lanes } from './lanes.ts';
 import { flyers } from './motion.ts';
+import { provider } from './provider.ts';
 
 const PILE_AREA = { x: 4, y: 0, width: 280, height: 190 };
 const MAX_IN_FLIGHT = 3;
@@ -35,7 +36,9 @@ function pile(screen: Screen): unknown {
   );
 }
 
-function road({ screen, words: { scene: words } }: DrillContext): TemplateResult {
+function road(context: DrillContext): TemplateResult {
+  const { screen } = context;
+  const words = context.words.scene;
   const { counts, progress, debrief, new_failures_per_minute: rate } = screen;
   const isPassing = Boolean(progress?.is_running);
   const isSkipped = progress?.has_gates === false && (isPassing || debrief);
@@ -52,10 +55,11 @@ function road({ screen, words: { scene: words } }: DrillContext): TemplateResult
     <p class="label">${isSkipped ? words.noGates : words.gates}</p>
     <p class="label">${words.consumer}</p>
     <p class="label redriven">${counts.redriven > 0 ? `REDRIVEN ${counts.redriven}` : nothing}</p>
+    ${provider(context)}
   </div>`;
 }
 
-export function scene(context: DrillContext, headline: unknown): TemplateResult {
+export function scene(context: DrillContext, headline: unknown, footer: unknown = nothing): TemplateResult {
   const { screen, isNarrow, words } = context;
   const { counts } = screen;
   const harmed = (place: string): string => (harmedIn(screen, place) > 0 ? 'harmed' : '');
@@ -69,6 +73,6 @@ export function scene(context: DrillContext, headline: unknown): TemplateResult 
       <div class="succeeded ${harmed('succeeded')}" data-spot="succeeded">${tray('', words.counts.succeeded, counts.succeeded)}${isNarrow ? nothing : pile(screen)}</div>
       <div class="archived ${harmed('archived')}">${tray('archived', words.counts.archived, counts.archived)}</div>
     </div>
-    ${flyers}
+    ${footer}${flyers}
   </div>`;
 }

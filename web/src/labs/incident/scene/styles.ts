@@ -2,13 +2,14 @@
 import { type CSSResult, css } from 'lit';
 import { castStyles } from '../../../ui/picture/cast.ts';
 import { envelopeStyles } from '../../../ui/picture/envelope.ts';
+import { providerStyles } from './provider.ts';
 
 const places = css`
   .scene {
     --amber: color-mix(in srgb, var(--aside) 75%, var(--ink));
     position: relative;
     display: grid;
-    grid-template: auto clamp(3.25rem, 15cqh, 4.75rem) minmax(0, 1fr) / minmax(0, 1fr) 8.25rem minmax(0, 1fr);
+    grid-template: auto clamp(3.25rem, 15cqh, 4.75rem) minmax(0, 1fr) / minmax(4.25rem, 0.42fr) minmax(0, 1fr) minmax(5.5rem, 0.52fr);
     gap: var(--space-1) 0;
     font-size: var(--text-sm);
     & > :first-child {
@@ -28,6 +29,9 @@ const places = css`
       font-size: 1.5rem;
       font-variant-numeric: tabular-nums;
     }
+  }
+  .narrow .tray {
+    font-size: var(--text-xs);
   }
   .dlq,
   .ends {
@@ -67,13 +71,13 @@ const places = css`
     pointer-events: none;
   }
   .wide .scene {
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 10rem clamp(9rem, 19%, 15rem);
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 15rem clamp(9rem, 15%, 15rem);
     & .tray {
       display: flex;
       gap: var(--space-2);
       align-items: baseline;
       justify-content: space-between;
-      padding: var(--space-1) var(--space-3);
+      padding: var(--space-1) var(--space-2);
     }
     & .tray b {
       font-size: var(--text-lg);
@@ -107,7 +111,7 @@ const road = css`
   .road {
     --actor: 2.75rem;
     display: grid;
-    grid-template: minmax(0, 1fr) var(--actor) minmax(0, 0.3fr) / 1fr 1fr;
+    grid-template: minmax(0, 1fr) var(--actor) minmax(0, 0.3fr) / minmax(0, 1fr) minmax(0, 1.2fr) minmax(0, 2.1fr);
     place-items: center;
     padding-inline: var(--space-1);
     font-weight: 600;
@@ -115,7 +119,7 @@ const road = css`
     &::before,
     &::after {
       content: '';
-      grid-area: 2 / 1 / 3 / 3;
+      grid-area: 2 / 1 / 3 / 4;
       justify-self: stretch;
       border-block-start: 2px solid var(--line-strong);
     }
@@ -193,7 +197,7 @@ const road = css`
   }
   .wide .road {
     --actor: 3.75rem;
-    grid-template-rows: 1fr var(--actor) auto 0.8fr;
+    grid-template: minmax(0, 1fr) var(--actor) auto minmax(0, 0.8fr) / 1.05fr 1fr 1.1fr;
     & .failing span {
       position: absolute;
       inset: auto -33% 100% 0;
@@ -289,6 +293,13 @@ const lanes = css`
       display: none;
     }
   }
+  /* Its decisions scroll under it, so that they are never in view without their group. */
+  .narrow .group.open > .lane {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    background: var(--aside-soft);
+  }
   .narrow button.lane .count::after {
     content: ' ›' / '';
     color: var(--hand);
@@ -324,7 +335,7 @@ const lanes = css`
       background: var(--card);
     }
     & .lane {
-      grid-template-columns: minmax(0, 1fr) var(--belt, 46%) 1.75rem;
+      grid-template-columns: minmax(0, 1fr) var(--belt, 40%) 1.75rem;
       padding-block: 0;
     }
     & .lane .envelopes {
@@ -340,20 +351,18 @@ const lanes = css`
   /* A phone gives its room to the groups: the picture is one line, and only the open lane has envelopes. */
   .narrow .scene.thin {
     --lane-gap: 0px;
-    grid-template: auto 2rem minmax(0, 1fr) / minmax(0, 1fr) 5rem minmax(0, 1.3fr);
+    grid-template: auto 2rem minmax(0, 1fr) / minmax(4rem, 0.36fr) minmax(0, 1fr) minmax(5.25rem, 0.46fr);
     row-gap: var(--space-2);
     & .tray {
-      display: flex;
-      gap: var(--space-1);
-      align-items: center;
-      font-size: var(--text-xs);
+      margin-block: -2px;
+      line-height: 1rem;
     }
     & .tray b {
       font-size: 1rem;
     }
     & .road {
       --actor: 1.75rem;
-      grid-template-rows: 0 var(--actor) 0;
+      grid-template: 0 var(--actor) 0 / 1.625rem 2rem minmax(0, 1fr);
       align-content: center;
     }
     & .gate-sign {
@@ -389,7 +398,7 @@ const lanes = css`
     }
   }
   .wide .thin {
-    --belt: 20%;
+    --belt: 12%;
     --lane-gap: 2px;
     & .summary {
       font-size: var(--text-sm);
@@ -406,4 +415,4 @@ const lanes = css`
   }
 `;
 
-export const sceneStyles: CSSResult[] = [castStyles, envelopeStyles, places, road, lanes];
+export const sceneStyles: CSSResult[] = [castStyles, envelopeStyles, places, road, providerStyles, lanes];
