@@ -1,4 +1,4 @@
-// Seeded learners who decide at random, played against the core alone. A page test opens the moments that it needs from their links.
+// Seeded learners who decide at random or with bad habits, played against the core alone. A page test opens the moments that it needs from their links.
 import type { Action, Screen } from '../../web/src/core/types/drill.ts';
 import type { HoldCause } from '../../web/src/core/types/incident.ts';
 import { openRun } from './drill-reference.ts';
@@ -59,4 +59,54 @@ export async function closingMove(drill: string, seed: number): Promise<Move> {
     if (after.debrief) return { before, action, after };
     before = after;
   }
+}
+
+interface Habits {
+  rate: number;
+  sendsCanary: boolean;
+  stopsAtFailure: boolean;
+}
+
+/** It has the provider's answer before it sends a group, and names a second bug's currency at random. */
+function carefulAction(screen: Screen, habits: Habits, pick: Pick): Action {
+  const { progress, brief, provider } = screen;
+  if (progress?.is_running) return { type: progress.failed > 0 && habits.stopsAtFailure ? 'stop' : 'tick' };
+  if (screen.fix_choices.length > 0) return { type: 'fix_segment', segment: pick([0, 1, 2]) };
+  if (screen.can_deploy_fix) return { type: 'deploy_fix' };
+  if (!screen.has_database) return { type: 'read_database' };
+  if (screen.rest) return { type: 'send_rest' };
+  const group = screen.groups.find(({ undecided }) => undecided > 0);
+  if (!group) return { type: 'close' };
+  const groups = [group.key];
+  const isAnswered = group.provider === 'executed' || group.provider === 'not_executed';
+  if (!isAnswered) return provider.has_lookup_failed ? { type: 'hold', groups, reason: 'missing_evidence' } : { type: 'look_up', groups };
+  if (group.provider === 'executed' || group.database !== 'pending')
+    return { type: 'archive', groups, reasons: ['already_done', 'superseded'] };
+  const count = habits.sendsCanary ? 3 : 999;
+  return { type: 'redrive', groups, claim: 'none', is_resumed: brief.can_resume, count, rate: habits.rate, order: 'random' };
+}
+
+/** Every accepted move of a learner who reads the evidence, but may send too fast, skip the canary, or act at random now and then. */
+export async function erringMoves(drill: string, seed: number): Promise<Move[]> {
+  const pick = seeded(seed);
+  const run = await openRun(`${drill}-${seed}`);
+  let before = run.act({ type: 'read_logs' }, QUERY).screen;
+  const habits = { rate: pick(before.rates), sendsCanary: pick([true, false, false]), stopsAtFailure: pick([true, false]) };
+  const slips = pick([[false], [true, false, false], [true, ...Array(8).fill(false)]]);
+  const moves: Move[] = [];
+  // A wrong rollback is the only way in which a redrive of three of the drills can fail.
+  const planned: Action[] = pick([true, false, false, false, false])
+    ? [{ type: 'read_deploys' }, { type: 'roll_back', deploy: pick([0, 1, 2]) }, { type: 'wait' }]
+    : [];
+  for (let attempts = 0; !before.debrief; attempts++) {
+    const chosen = planned.shift() ?? (pick(slips) ? randomAction(before, pick) : carefulAction(before, habits, pick));
+    const action: Action = attempts < 2 * MAX_MOVES ? chosen : { type: 'close' };
+    const { screen: after, refusal } = run.act(action, QUERY);
+    // What the gates refuse is left to its owner.
+    if (refusal && action.type === 'redrive') planned.push({ type: 'hold', groups: action.groups, reason: 'needs_owner' });
+    if (!refusal) moves.push({ before, action, after });
+    before = after;
+  }
+  run.free();
+  return moves;
 }

@@ -3,7 +3,13 @@ import { readFileSync } from 'node:fs';
 import { target } from '../../web/build/target.ts';
 import type { DrillView } from '../../web/src/core/types/drill.ts';
 
-export async function openRun(link: string): Promise<{ act(action: object, query: object): DrillView; screen(query: object): DrillView }> {
+interface Run {
+  act(action: object, query: object): DrillView;
+  screen(query: object): DrillView;
+  free(): void;
+}
+
+export async function openRun(link: string): Promise<Run> {
   const { initSync, DrillLab } = await import(`${target}/bindings/incident.js`);
   initSync({ module: readFileSync(`${target}/bindings/incident_bg.wasm`) });
   return new DrillLab(link, false);

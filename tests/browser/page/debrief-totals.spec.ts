@@ -22,8 +22,7 @@ function expectConsistent(screen: Screen, debrief: Debrief): string {
   const found = {
     totals: [at('succeeded'), at('archived'), at('dlq')],
     operations: sum(rows.filter(({ fate }) => fate.type === 'operation')),
-    // Work that ran although unwanted has two findings, and the headline counts the worse one.
-    namesHarm: worst < 0 || (worst === 1 ? number > 0 && number <= (harms[1] ?? 0) : number === harms[worst]),
+    namesHarm: worst < 0 || number === harms[worst],
     isReassuringOverHarm: worst >= 0 && /nobody|Passed/.test(text),
     namesRest: !debrief.is_passed || (at('dlq') > 0 ? text.includes(`with ${at('dlq')} message`) : !text.includes('DLQ')),
   };

@@ -17,7 +17,8 @@ test('a click obtains a source once, and the arrow keys spend no time', async ({
   await expect(panel).toContainText(words.provider.notRequested);
   const box = await tab.boundingBox();
   await tab.dblclick();
-  await expect(panel.locator('dd')).toHaveText([/up to \d\d:\d\d, account=main/, /\d\d:\d\d–\d\d:\d\d/, /\d h, per account/, /\d (h|min)/]);
+  await expect(panel.locator('.time-bar p')).toHaveText([/\d\d:\d\d–\d\d:\d\d/, /account=main, to \d\d:\d\d/]);
+  await expect(panel.locator('dd')).toHaveText([/\d h, per account/, /\d (h|min)/]);
   expect(await tab.boundingBox()).toEqual(box);
   await page.locator('#tab-logs').click();
   await expect(panel).toContainText('Idempotency-Key=');
@@ -60,7 +61,7 @@ test('a second bug is fixed by naming a currency, and any named fix asks for a c
   }
 });
 
-test('a complaint comes into view on a phone, More has the earlier posts, and harm is marked only once closed', async ({
+test('a complaint comes into view on a phone, More has the earlier posts, and harmed messages are marked only once closed', async ({
   page,
   opened,
 }) => {

@@ -2,7 +2,6 @@
 import type { Page } from '@playwright/test';
 import { drills } from '../../../web/src/core/types/drill.ts';
 import { drills as version1Drills } from '../../../web/src/core/types/incident.ts';
-import { causesOf } from '../../../web/src/labs/incident/debrief/causes.ts';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { words as evidenceWords } from '../../../web/src/labs/incident/evidence/words.en.ts';
 import { words } from '../../../web/src/labs/incident/words.en.ts';
@@ -29,14 +28,14 @@ for (const drill of [...drills, ...version1Drills]) {
       const screen = (await closingMove(drill, seed)).after;
       const { debrief, link } = screen;
       if (!debrief || !link || debrief.is_passed) continue;
-      const { main, others } = causesOf(screen, debrief);
+      const [main, ...others] = debrief.causes ?? [];
       expect(main, link).toBeDefined();
       const kinds = [main, ...others].map((cause) => (cause?.type === 'decision' ? [cause.kind, cause.found.advice.at(-1)] : cause?.type));
       examples.set(kinds.join(), { link, others: others.length });
     }
     expect(examples.size).toBeGreaterThan(3);
     await opened(drill);
-    const cause = /(At \d\d:\d\d (you|the TTL)|You) (?!.*(undefined|\b0 )).*\.\s*Instead, [a-z].{10,}\.\s*$/;
+    const cause = /(At \d\d:\d\d you|You) (?!.*(undefined|\b0 )).*\.\s*Instead, [a-z].{10,}\.\s*$/;
     for (const { link, others } of examples.values()) {
       await turnTo(page, link);
       await expect(verdict(page), link).toHaveText(cause);
@@ -54,11 +53,11 @@ const VERDICTS: [string, string, string][] = [
   [
     'an early close',
     'l~p~c...missing-row-21',
-    'you closed the incident with no decision for 50 operations (parcel.ship, card.charge). Instead, decide every group before you close',
+    'you closed the incident with no decision for 50 operations (card.charge, parcel.ship). Instead, decide every group before you close',
   ],
   [
     'a wrong archive',
-    'l~a136~z136-0~c...missing-row-21',
+    'l~a136~z136-0~w~c...missing-row-21',
     '16 operations (parcel.ship) that still had to run, with the reason “already done”. Instead, first request the provider’s report, then redrive what is not done yet.',
   ],
 ];
@@ -74,8 +73,8 @@ for (const [name, link, text] of VERDICTS) {
 test('the replay starts before a guess in a canary, which the debrief names beside the harm', async ({ page, opened }) => {
   await page.setViewportSize(windows.phone);
   await opened(GUESSED_REST);
-  await expect(verdict(page)).toContainText('At 17:52 you stated “no side effect” for a redrive that repeated 14 operations');
-  await expect(page.locator('.other-causes li')).toHaveText(/^At 17:51 .* without supporting evidence\.Instead, first look up their IDs/);
+  await expect(verdict(page)).toContainText(/At 17:52 you redrove \d+ messages as “no side effect”, and 14 operations were duplicated/);
+  await expect(page.locator('.other-causes li')).toHaveText(/^At 17:51 .* no supporting evidence for .*\.Instead, first look up their IDs/);
   await expect(page.locator('.other-causes b')).toBeInViewport({ ratio: 1 });
   expect(await faults(page)).toEqual([]);
   await action(page, 'replay').click();
@@ -87,9 +86,12 @@ test('a failure says what a missing row meant for that group', async ({ page, op
   const { bases } = debriefWords;
   const evidence = page.locator('.overlooked');
   await opened(GUESSED_REST);
-  await expect(evidence).toHaveText(`card.charge: ${bases.after_cutoff}`);
+  const bar = page.locator('.scene .time-bar');
+  await expect(bar).toHaveText(/The report missed \d+ calls after (\d\d:\d\d) \(account=main\)\s*Report: account=main, to \1/);
+  await expect(evidence).toHaveCount(0);
   await opened('2.incident.l~p~a1163~m1163-1~e1163-0~r1163-30-20-1~w~c...missing-row-8374');
-  await expect(evidence).toHaveText(`card.charge: ${bases.other_account}`);
+  await expect(bar).toHaveText(/The report missed 30 calls to account=fallback\s*Report: account=main, to 17:40/);
+  await expect(evidence).toHaveCount(0);
   await opened('2.incident.l~p~k1163~a1161~m1161-1~e1161-0~r1161-21-10-1~t3~a1162~z1162-0~a1252~z1252-0~h1253-0...missing-row-8374');
   await expect(evidence).toHaveText(`invoice.create: ${bases.report_had_no_row}`);
   await opened('2.incident.l~p~c...missing-row-21');
@@ -99,11 +101,16 @@ test('a failure says what a missing row meant for that group', async ({ page, op
 test('a verdict about a canary says how many the whole run harmed', async ({ page, opened }) => {
   await opened('2.incident.l~f~a125~m125-1~e125-0~r125-3-3-1~t~r125-15-20-0~t~c...first-incident-v2-1');
   await expect(page.locator('.verdict')).toHaveText('15 invoices were issued twice');
-  await expect(verdict(page)).toContainText(/repeated [123] operations? \(invoice\.create\)\. The whole run had 15 like this\./);
+  await expect(verdict(page)).toContainText(
+    /redrove 3 messages .* [123] operations? \w+ duplicated \(invoice\.create\)\. The whole run had 15 like this\./,
+  );
 });
 
 test('a hold that follows a worse mistake is named too, and a close that the page offered is not', async ({ page, opened }) => {
   await opened('2.incident.l~p~a1361~z1361-3~h1163-0~c...missing-row-21');
+  await expect(page.locator('.other-causes li')).toHaveText([/you closed the incident/, /you held a batch/]);
+  // The page offers to close once support has posted the complaint.
+  await opened('2.incident.l~p~a1361~z1361-3~h1163-0~w~c...missing-row-21');
   await expect(verdict(page)).toContainText('you archived a batch');
   await expect(page.locator('.other-causes li')).toHaveText([/you held a batch in which 8 operations.*Instead, first look up their IDs/]);
 });

@@ -54,7 +54,7 @@ test('a result is below the groups, and the panel announces it', async ({ page, 
 test('the report opens on its group’s name and on what it covers', async ({ page, opened }) => {
   await opened('2.incident.l..p.missing-row-7');
   for (const name of ['show-provider', 'request_report']) await action(page, name).click();
-  for (const part of ['.open-group', '.facts']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  for (const part of ['.open-group', '.time-bar']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('.result')).toHaveCount(0);
 });
 

@@ -106,10 +106,11 @@ test('a pass after a wrong rollback and a long wait lists both, in the note too'
   // The rollback is undone at once, so the few messages that it broke can be held.
   await opened(`2.incident.d~u-0~n-0~w7~${steps}~h0-3..p.missing-row-3`);
   const debrief = page.locator('dlq-incident-debrief');
-  await expect(page.locator('.verdict')).toContainText(debriefWords.headlines.passedWithRest(3, 2));
+  await expect(page.locator('.verdict')).toContainText(debriefWords.headlines.passedWithRest(3, 3));
+  await expect(page.locator('.verdict + ul li')).toHaveText([/you held a batch in which 3/, /not at fault/, /You waited/]);
   await action(page, 'full-debrief').click();
   await expect(debrief.locator('.conduct li b')).toHaveText([/not at fault\. That sent \d+ healthy message/, /You waited 35 minutes/]);
-  await expect(debrief.locator('pre')).toContainText(/## To do differently\s+- .*not at fault/);
+  await expect(debrief.locator('pre')).toContainText(/## To do differently\s[^#]*- .*not at fault/);
 });
 
 test('after a wrong rollback, the verdict is about the redrive that did the harm, and the replay starts before both', async ({
@@ -119,7 +120,7 @@ test('after a wrong rollback, the verdict is about the redrive that did the harm
   await opened('2.incident.l~d~u-0~x~w~c..p.first-incident-v2-7');
   const result = page.locator('dlq-panel').getByRole('status');
   await expect(page.locator('.verdict')).toHaveText('8 refunds were paid twice');
-  await expect(result).toContainText('At 17:46 you skipped the gates in a redrive that included 8 operations (refund.pay).');
+  await expect(result).toContainText(/At 17:46 you redrove \d+ messages without gates, and 8 operations were duplicated \(refund\.pay\)\./);
   await expect(page.locator('.fates tbody tr').nth(1)).toHaveText(/× 8\s+Done; the reply was lost\s+Redrove, without gates\s+Done twice/);
   await expect(result).not.toContainText(/roll(ed)? ?back/i);
   await forward(page).click();

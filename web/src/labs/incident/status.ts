@@ -1,6 +1,7 @@
 // The incident's clock, with the time limits that are still open and a running redrive's progress.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { DrillContext } from './context.ts';
+import { hasOpenFailure } from './failed-redrive.ts';
 import { runningRedrive } from './playback.ts';
 
 export const statusStyles = css`
@@ -56,7 +57,8 @@ function progress(context: DrillContext): unknown {
 
 export function clock(context: DrillContext): TemplateResult {
   const { screen, words } = context;
-  const hasStopped = Boolean(screen.stopped_after) && !runningRedrive(context) && screen.new_failures_per_minute === 0;
+  const isCalm = !runningRedrive(context) && !hasOpenFailure(screen) && screen.new_failures_per_minute === 0;
+  const hasStopped = Boolean(screen.stopped_after) && isCalm;
   const notes = [screen.elapsed > 0 && !runningRedrive(context) && words.elapsed(screen.elapsed), screen.is_practice && words.practice];
   return html`<div class="clock">
     <time>${screen.clock}</time>

@@ -80,12 +80,13 @@ export function nextStep(context: DrillContext): NextStep {
   const failures = screen.redrive_failures;
   // The task line already says why those timed out.
   const isExplainedByRate = failures?.others === 0;
+  const findCause = failures?.over_limit ? labels.otherFailures : labels.afterFailure;
   const showFailure = (key: string): NextStep => {
     const run = () => {
       look({ groups: [key], position: 0 });
       goTo('evidence', 'message');
     };
-    return offer('show-failure', labels.showFailure, run, isExplainedByRate ? '' : labels.afterFailure);
+    return offer('show-failure', labels.showFailure, run, isExplainedByRate ? '' : findCause);
   };
   if (failures && hasUnreadFailure(context)) return showFailure(failures.group);
 
@@ -132,7 +133,7 @@ export function nextStep(context: DrillContext): NextStep {
   const failed = readable.find(({ key }) => key === failures?.group) ?? readable.at(-1);
   if (failed && (needsNamedFix || needsReading)) {
     const isShown = tab === 'message' && query.groups.includes(failed.key);
-    return isShown ? ask(needsNamedFix ? labels.nameFix(screen.segment_field) : labels.afterFailure) : showFailure(failed.key);
+    return isShown ? ask(needsNamedFix ? labels.nameFix(screen.segment_field) : findCause) : showFailure(failed.key);
   }
   if (needsUndo(screen)) return answerIn('deploys', words.rollbacks.recheck);
   if (needsFix) return screen.deploys ? answerIn('deploys', labels.fix) : read('deploys', labels.deploys);

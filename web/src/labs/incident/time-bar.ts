@@ -12,9 +12,8 @@ export const timeBarStyles = css`
   .time-bar {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: 1px;
     font-size: var(--text-xs);
-    line-height: 1.2rem;
+    line-height: 1rem;
     & p {
       margin: 0;
     }
@@ -28,11 +27,14 @@ export const timeBarStyles = css`
     & .calls {
       box-sizing: border-box;
       width: max(6px, var(--width));
-      height: 0.5rem;
+      height: 5px;
       margin-inline-start: var(--start);
       background: var(--aside);
       border: 1px solid var(--aside);
       border-radius: 3px;
+    }
+    & .axis:has(.calls) {
+      margin-block-end: var(--space-1);
     }
     & .axis {
       position: relative;
@@ -69,6 +71,8 @@ export const timeBarStyles = css`
 export interface TimeBar {
   /** The calls, or the failures, from the first to the last. */
   calls: { first: string; last: string; label: unknown } | undefined;
+  /** The calls went to another account, so they get an axis of their own, which has no report. */
+  isOtherAccount?: boolean;
   /** Without a cutoff, there is no report yet. */
   report: { cutoff: string | null; label: unknown };
 }
@@ -90,7 +94,7 @@ export function timeBar(screen: Screen, bar: TimeBar): TemplateResult {
   const percent = (time: string): number => (100 * (minuteOfDay(time) - start)) / (end - start);
   const [from, to] = calls ? [percent(calls.first), percent(calls.last)] : [0, 0];
   const span = html`<p class="calls-label" .style=${`--middle: ${(from + to) / 2}%`}>${calls?.label}</p>
-    <div class="calls" .style=${`--start: ${from}%; --width: ${to - from}%`}></div>`;
+    <div class=${bar.isOtherAccount ? 'axis' : ''}><div class="calls" .style=${`--start: ${from}%; --width: ${to - from}%`}></div></div>`;
   return html`<div class="time-bar">
     ${calls ? span : nothing}
     <div class="axis">

@@ -77,6 +77,7 @@ export const words = {
     noGates: 'No gates',
     consumer: 'Consumer',
     failing: (rate: number) => `${rate} ${rate === 1 ? 'failure' : 'failures'} a minute`,
+    answers: { executed: 'Done', not_executed: 'Not done' },
     harms: {
       duplicated: (count: number) => `${count} twice`,
       lost: (count: number) => `${count} lost`,
@@ -111,6 +112,7 @@ export const words = {
     selectForCanary: 'Send a [#canary:canary] to test it: choose the group, then Redrive.',
     showEvidence: 'Recheck the evidence',
     afterComplaint: 'Find what you missed before you send more of this group.',
+    otherFailures: 'Others had another error: find out why.',
     afterFailure: 'Find out why it failed before you send more.',
   },
   failed: {
@@ -240,7 +242,7 @@ export const words = {
     canaryNote: 'A canary is a small first batch. It runs for real, so it can duplicate too.',
     rate: 'Messages per minute',
     rateNote: (limit: number) => `The provider accepts ${limit} requests a minute, live traffic included.`,
-    failedRate: (rate: number, limit: number) => `Your redrive at ${rate} a minute failed. The provider accepts only ${limit} a minute.`,
+    failedRate: (rate: number, limit: number) => `Your redrive at ${rate} a minute failed. Stay below the provider’s limit of ${limit}.`,
     confirm: (count: number) => `Get approval and redrive ${count}`,
   },
   hold: {

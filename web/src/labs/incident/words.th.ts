@@ -96,6 +96,7 @@ export const words: IncidentWords = {
     noGates: 'ข้าม gate',
     consumer: 'Consumer',
     failing: (rate) => `ล้มเหลวนาทีละ ${rate}`,
+    answers: { executed: 'กลุ่มนี้ทำแล้ว', not_executed: 'กลุ่มนี้ยังไม่ทำ' },
     harms: { duplicated: (count) => `ทำซ้ำ ${count}`, lost: (count) => `หาย ${count}`, unwanted: (count) => `ไม่ควรทำ ${count}` },
   },
   goals: 'เป้าหมาย',
@@ -127,6 +128,7 @@ export const words: IncidentWords = {
     selectForCanary: 'ส่งชุดทดลอง ([#canary:canary]) เพื่อทดสอบ: เลือกกลุ่ม แล้วกด “Redrive…”',
     showEvidence: 'ตรวจหลักฐานอีกครั้ง',
     afterComplaint: 'หาให้พบว่าพลาดตรงไหน ก่อนจะส่งกลุ่มนี้ต่อ',
+    otherFailures: 'ยังมีบางข้อความที่เป็น error อื่น ให้หาสาเหตุก่อน',
     afterFailure: 'หาสาเหตุก่อน แล้วค่อยส่งที่เหลือ',
   },
   failed: {
@@ -249,7 +251,7 @@ export const words: IncidentWords = {
     canaryNote: 'canary คือชุดเล็กที่ส่งไปลองก่อน แต่ทำรายการจริง จึงอาจเกิดรายการซ้ำ',
     rate: 'ข้อความต่อนาที',
     rateNote: (limit) => `ผู้ให้บริการรับได้นาทีละ ${limit} request โดยนับรวมออเดอร์ใหม่ด้วย`,
-    failedRate: (rate, limit) => `คุณเคยส่งนาทีละ ${rate} แล้วล้มเหลว เพราะผู้ให้บริการรับได้แค่นาทีละ ${limit}`,
+    failedRate: (rate, limit) => `คุณเคยส่งนาทีละ ${rate} แล้วล้มเหลว ให้ส่งน้อยกว่านาทีละ ${limit}`,
     confirm: (count) => `ขออนุมัติและ redrive ${count} ข้อความ`,
   },
   hold: {

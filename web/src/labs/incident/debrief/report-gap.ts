@@ -23,6 +23,7 @@ export function gapBar({ screen, language }: DrillContext): unknown {
   const label = html`<b>${other_account ? words.otherAccount(calls, other_account) : words.late(calls, cutoff, account)}</b>`;
   return timeBar(screen, {
     calls: { first, last, label },
+    isOtherAccount: other_account !== null,
     report: { cutoff, label: evidenceTexts[language].provider.coverage(cutoff, account) },
   });
 }

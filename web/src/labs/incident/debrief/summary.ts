@@ -83,8 +83,20 @@ export const summaryStyles = css`
   .scene > .time-bar {
     grid-column: 1 / -1;
   }
+  /* Where it explains a harm in place of a sentence, it has that sentence's room too. */
+  .scene:has(.harms):not(:has(.overlooked)) > .time-bar {
+    margin-block-start: var(--space-1);
+    font-size: var(--text-sm);
+    line-height: 1.4rem;
+  }
   .narrow.drill > .scene:has(.time-bar) {
-    grid-template-rows: auto 3.25rem auto;
+    grid-template-rows: auto 2.75rem auto;
+    & .tray b {
+      font-size: 1.125rem;
+    }
+    & .road {
+      --actor: 2.25rem;
+    }
   }
   .drill.wide > .card.scene:has(.time-bar) {
     grid-template-rows: auto 10.5rem auto;
@@ -159,7 +171,7 @@ export const summaryStyles = css`
     & tbody tr + tr {
       display: grid;
       grid-template-columns: 1fr 1fr;
-      padding-block: var(--space-1);
+      padding-block: 3px;
       border-block-start: 1px solid var(--line);
     }
     & td {
@@ -240,16 +252,18 @@ export function takeaway({ screen, language }: DrillContext, { score, is_passed,
   return html`<p class="drill-takeaway"><b>${withCast(lesson.rule)}</b> ${withCast(lesson.reason)} ${score.deduplicated > 0 ? words.deduplicated(score.deduplicated) : nothing}${bonus}</p>`;
 }
 
-function fateRow({ kind, fate, messages }: MessageRow, context: DrillContext): TemplateResult {
+function fateRow({ destination, kind, fate, messages }: MessageRow, context: DrillContext): TemplateResult {
   const words = debriefTexts[context.language].fates;
   const group = html`<th scope="row">${typeName(kind, context)} × ${messages}</th>`;
   if (fate.type !== 'operation') return html`<tr>${group}<td colspan="3">${words.others[fate.type]}</td></tr>`;
   const isLucky = fate.result === 'recovered' && fate.decision === 'redrove_without_evidence';
+  const hasTimedOut = fate.result === 'recovered' && destination === 'dlq';
+  const result = hasTimedOut ? words.despiteTimeout : words.results[fate.result];
   return html`<tr>
     ${group}
     <td>${words.before[fate.before]}</td>
     <td>${words.decisions[fate.decision]}</td>
-    <td><b class=${HARMS.includes(fate.result) ? 'harm' : ''}>${isLucky ? words.lucky : words.results[fate.result]}</b></td>
+    <td><b class=${HARMS.includes(fate.result) ? 'harm' : ''}>${isLucky ? words.lucky : result}</b></td>
   </tr>`;
 }
 

@@ -462,6 +462,7 @@ export const words = {
       waiting: 'Still waiting',
     },
     lucky: 'Done once, by luck',
+    despiteTimeout: 'Done once, although its redrive timed out',
     others: { extra_copy: 'Extra copies', never_dead_lettered: 'Never reached the DLQ' },
   },
   newVariant: 'New variant',

@@ -31,14 +31,14 @@ export const words: DebriefText = {
     },
   },
   shortfall: ({ waiting, executed, others, archived }) => {
-    const parts = [waiting && `งานเหล่านี้ ${waiting}`, executed && `timeout แต่ทำไปแล้ว ${executed}`, others && `อื่น ๆ ${others}`];
+    const parts = [waiting && `งานเหล่านี้ ${waiting}`, executed && `timeout แต่ทำแล้ว ${executed}`, others && `ที่เหลือ ${others}`];
     const inDlq = parts.filter(Boolean).join(' + ');
-    return [inDlq && `ใน DLQ: ${inDlq} ข้อความ`, archived && `Archive แล้ว: งานเหล่านี้ ${archived} รายการ`].filter(Boolean).join('\n');
+    return [inDlq && `ใน DLQ: ${inDlq}`, archived && `Archive แล้ว: งานเหล่านี้ ${archived} รายการ`].filter(Boolean).join('\n');
   },
   heldFinished: (count) => `คุณ Hold งานที่ไม่ต้องทำอะไรอีกแล้วไว้ ${count} รายการ ซึ่งปลอดภัย แต่งานที่จบแล้วควรใช้ Archive`,
   gap: {
-    late: (count, cutoff, account) => `รายงานตกหล่น ${count} request หลัง ${cutoff}${account ? ` (account=${account})` : ''}`,
-    otherAccount: (count, account) => `รายงานตกหล่น ${count} request ของบัญชีอื่น (account=${account})`,
+    late: (count, cutoff, account) => `${count} request หลัง ${cutoff} อยู่นอกรายงาน${account ? ` (account=${account})` : ''}`,
+    otherAccount: (count, account) => `${count} request อยู่นอกรายงาน เพราะใช้ account=${account}`,
   },
   delays: {
     stop: 'คุณปล่อยให้เกิด error ใหม่นานเกินไป',
@@ -430,6 +430,7 @@ export const words: DebriefText = {
       waiting: 'ลูกค้ายังรออยู่',
     },
     lucky: 'ทำครั้งเดียว เพราะโชคดี',
+    despiteTimeout: 'ทำแล้ว แม้ redrive จะ timeout',
     others: { extra_copy: 'ข้อความซ้ำของงานเดียวกัน', never_dead_lettered: 'ไม่ได้เข้า DLQ' },
   },
   newVariant: 'โจทย์ชุดใหม่',

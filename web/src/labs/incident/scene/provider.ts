@@ -5,7 +5,6 @@ import type { Group } from '../../../core/types/incident.ts';
 import { cast, coin } from '../../../ui/picture/cast.ts';
 import type { DrillContext } from '../context.ts';
 import { providerAnswer } from '../group-text.ts';
-import { meaningOf } from '../meaning.ts';
 import { isOpenLane } from './lanes.ts';
 
 const HARMS = ['duplicated', 'lost', 'unwanted'] as const;
@@ -46,7 +45,7 @@ export const providerStyles = css`
       background: var(--card);
       border-color: var(--line-strong);
     }
-    & .name {
+    & :is(.name, .answer) {
       white-space: nowrap;
     }
   }
@@ -63,8 +62,9 @@ export const providerStyles = css`
       border-radius: var(--radius-small);
     }
   }
-  /* A phone has room for the name or the harm, and the open lane has the answer. */
-  .narrow .provider :is(.answer, .name:has(+ .harms)) {
+  /* A phone has room for one of the harm, the answer and the name. */
+  .narrow .provider :is(.answer:has(~ .harms), .answer ~ .name, .name:has(~ .harms)),
+  .narrow .provider:has(.answer ~ .harms) .coin {
     position: absolute;
     width: 1px;
     height: 1px;
@@ -83,7 +83,7 @@ export const providerStyles = css`
       inset: -0.25rem 0 auto auto;
     }
     /* It hides the road behind it. */
-    & :is(.name, .harms) {
+    & :is(.answer, .name, .harms) {
       justify-content: start;
       padding-inline: 2px;
       background: var(--card);
@@ -100,6 +100,7 @@ export const providerStyles = css`
       grid-row: 1;
       align-self: end;
       line-height: 1.3;
+      white-space: normal;
     }
     & .actor {
       grid-row: 2;
@@ -114,6 +115,7 @@ export const providerStyles = css`
     & .harms {
       grid-row: 4;
       align-self: start;
+      font-size: var(--text-xs);
       line-height: 1.15rem;
     }
   }
@@ -137,19 +139,19 @@ function answerOf(group: Group | undefined): 'executed' | 'not_executed' | 'unkn
   return answer === 'executed' || answer === 'not_executed' ? answer : 'unknown';
 }
 
-const SIGNS = { executed: coin('✓'), not_executed: coin('0'), unknown: coin('?', 'unknown') };
+/** How often each of the group's operations has run. */
+const SIGNS = { executed: coin('1'), not_executed: coin('0'), unknown: coin('?', 'unknown') };
 
 export function provider(context: DrillContext): TemplateResult {
-  const { screen, language, words } = context;
+  const { screen, words } = context;
   const harms = knownHarms(screen);
   const kinds = HARMS.filter((kind) => harms[kind] > 0);
   const hasQuestion = !screen.debrief && screen.groups.length > 0;
   const group = hasQuestion ? screen.groups.find((group) => isOpenLane(group, context)) : undefined;
   const answer = answerOf(group);
-  const said = group && answer !== 'unknown' ? meaningOf(group.provider_text, language).replaceAll('_', ' ') : nothing;
   return html`<div class="provider" data-answer=${hasQuestion ? answer : nothing}>
     <p class="actor" aria-hidden="true">${cast('bank', 60, kinds.length > 0)}${hasQuestion ? SIGNS[answer] : nothing}</p>
-    <p class="answer" aria-hidden="true">${said}</p>
+    ${answer === 'unknown' ? nothing : html`<p class="answer" aria-hidden="true">${words.scene.answers[answer]}</p>`}
     <p class="name"><span aria-hidden=${Boolean(group)}>${words.table.provider}</span>${group ? html`<span class="unseen">${providerAnswer(group, context)}</span>` : nothing}</p>
     ${kinds.length > 0 ? html`<p class="harms">${kinds.map((kind) => html`<b data-harm=${kind}>${words.scene.harms[kind](harms[kind])}</b> `)}</p>` : nothing}
   </div>`;

@@ -7,6 +7,7 @@ import { envelope, envelopeIcon } from '../../../ui/picture/envelope.ts';
 import { onPile, PILE_SIZE } from '../../../ui/picture/pile.ts';
 import { icon } from '../../../ui/shell/icon.ts';
 import { type DrillContext, hasKnownHarm } from '../context.ts';
+import { hasOpenFailure } from '../failed-redrive.ts';
 import { hasThinLanes, lanes } from './lanes.ts';
 import { flyers } from './motion.ts';
 import { provider } from './provider.ts';
@@ -43,7 +44,8 @@ function road(context: DrillContext): TemplateResult {
   const isPassing = Boolean(progress?.is_running);
   const isSkipped = progress?.has_gates === false && (isPassing || debrief);
   const gates = isSkipped ? 'skipped' : isPassing ? 'passing' : 'shut';
-  const isWorried = debrief ? !debrief.is_passed : rate > 0 || hasKnownHarm(screen) || (isPassing && Boolean(progress?.failed));
+  const isRedriveFailing = hasOpenFailure(screen) || (isPassing && Boolean(progress?.failed));
+  const isWorried = debrief ? !debrief.is_passed : rate > 0 || hasKnownHarm(screen) || isRedriveFailing;
   const flying = Math.min(counts.redriven, MAX_IN_FLIGHT);
   return html`<div class="road">
     <p class="failing">${rate > 0 ? html`<span>${words.failing(rate)}</span>` : nothing}</p>

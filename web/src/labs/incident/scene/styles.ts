@@ -111,7 +111,7 @@ const road = css`
   .road {
     --actor: 2.75rem;
     display: grid;
-    grid-template: minmax(0, 1fr) var(--actor) minmax(0, 0.3fr) / minmax(0, 1fr) minmax(0, 1.2fr) minmax(0, 2.1fr);
+    grid-template: minmax(0, 1fr) var(--actor) minmax(0, 0.3fr) / minmax(0, 1fr) minmax(0, 1.2fr) minmax(0, 2.3fr);
     place-items: center;
     padding-inline: var(--space-1);
     font-weight: 600;
@@ -395,6 +395,23 @@ const lanes = css`
     }
     & .group:not(.open) .envelopes {
       display: none;
+    }
+  }
+  /* On the narrowest phones, known harm takes the place of the gates, and then of the consumer. */
+  @container (width < 22rem) {
+    .narrow .scene.thin .road:has(.harms) {
+      grid-template-columns: 0 2rem minmax(0, 1fr);
+      & .gate-sign {
+        visibility: hidden;
+      }
+    }
+  }
+  @container (width < 20rem) {
+    .narrow .scene.card .road:has(.harms) {
+      grid-template-columns: 0 0 minmax(0, 1fr);
+      & :is(.gate-sign, .consumer, .failing) {
+        visibility: hidden;
+      }
     }
   }
   .wide .thin {
