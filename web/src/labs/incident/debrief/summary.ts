@@ -79,7 +79,6 @@ export const summaryStyles = css`
   .drill.wide > .card.scene {
     grid-template-rows: auto 13.75rem;
   }
-  /* The picture gives up the room that the time bar takes. */
   .scene > .time-bar {
     grid-column: 1 / -1;
   }
@@ -89,6 +88,7 @@ export const summaryStyles = css`
     font-size: var(--text-sm);
     line-height: 1.4rem;
   }
+  /* The picture gives up the room that the time bar takes. */
   .narrow.drill > .scene:has(.time-bar) {
     grid-template-rows: auto 2.75rem auto;
     & .tray b {

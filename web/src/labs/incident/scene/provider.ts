@@ -139,7 +139,7 @@ function answerOf(group: Group | undefined): 'executed' | 'not_executed' | 'unkn
   return answer === 'executed' || answer === 'not_executed' ? answer : 'unknown';
 }
 
-/** How often each of the group's operations has run. */
+/** A coin is a side effect, so only work that was done has a full one. */
 const SIGNS = { executed: coin('1'), not_executed: coin('0'), unknown: coin('?', 'unknown') };
 
 export function provider(context: DrillContext): TemplateResult {
