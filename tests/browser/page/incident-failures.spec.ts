@@ -79,9 +79,16 @@ test('the verdict of a fast redrive says what was sent and what happened, and it
     'you redrove 60 messages at 100 a minute, above the provider’s limit of 20, and 40 (card.charge) timed out. The whole run had 101 like this.',
   );
   await expect(page.locator('.verdict')).toHaveText('137 recoverable operations were not recovered');
-  await expect(page.locator('.shortfall')).toHaveText('In the DLQ: 137 of these + 49 done despite a timeout + 79 others.');
+  await expect(page.locator('.breakdown')).toHaveText('In the DLQ: 137 of these + 49 done despite a timeout + 79 others.');
   await expect(page.locator('.dlq > .tray b')).toHaveText(String(137 + 49 + 79));
   await expect(page.locator('.fates [data-destination=dlq]')).toContainText(debriefWords.fates.despiteTimeout);
+});
+
+test('a headline about undecided messages says what else the DLQ has', async ({ page, opened }) => {
+  await opened(`${READY}~${whole('11611', 100)}~t~h11621-3~c...payments-v2-3`);
+  await expect(page.locator('.verdict')).toHaveText('228 messages left undecided');
+  await expect(page.locator('.breakdown')).toHaveText('In the DLQ: 228 undecided + 40 HELD after a redrive + 17 that you held.');
+  await expect(page.locator('.dlq > .tray b')).toHaveText(String(228 + 40 + 17));
 });
 
 test('a pass without a canary names that mistake before the general advice', async ({ page, opened }) => {

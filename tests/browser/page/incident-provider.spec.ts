@@ -12,21 +12,22 @@ const openLane = (page: Page, key: string) => page.locator(`[data-key="${key}"] 
 const markup = (page: Page, selector: string) => page.locator(selector).evaluate((it) => it.outerHTML.replace(/<!--.*?-->/g, ''));
 
 test('the provider has a question mark until a row or a lookup has answered', async ({ page, opened }) => {
-  const sign = page.locator('.provider .coin');
+  const shown = page.locator('.provider :is(.coin.unknown, .answer)');
+  const { executed, not_executed } = words.scene.answers;
   await opened('2.incident.l..p.missing-row-3');
-  await expect(sign).toHaveText('?');
+  await expect(shown).toHaveText('?');
   await page.locator('#tab-provider').click();
   for (const [key, expected] of [
-    ['1451', '0'],
-    ['1452', '1'],
+    ['1451', not_executed],
+    ['1452', executed],
     ['1363', '?'],
   ] as const) {
     await openLane(page, key);
-    await expect(sign).toHaveText(expected);
+    await expect(shown).toHaveText(expected);
   }
   await expect(page.locator('.provider .unseen')).toHaveText(`${words.table.provider}: ${words.table.noRow}`);
   await page.locator('[data-action=look-up]').click();
-  await expect(sign).toHaveText(/[01]/);
+  await expect(shown).toHaveText(not_executed);
   expect(await faults(page)).toEqual([]);
 });
 

@@ -16,7 +16,7 @@ import type { Way } from './lessons.ts';
 import { countLookups } from './lookups.ts';
 import { describeImprovements } from './remarks.ts';
 import { gapBar, shownGap } from './report-gap.ts';
-import { headline, isAboutShortfall, leftInDlq } from './verdict.ts';
+import { headline, isAboutShortfall, isAboutUndecided, leftInDlq } from './verdict.ts';
 import { debriefTexts } from './words.en.ts';
 
 export const summaryDockStyles = css`
@@ -205,18 +205,27 @@ function overlooked(context: DrillContext): unknown {
   return html`<p class="under-verdict overlooked"><b>${found.types}:</b> ${found.evidence}</p>`;
 }
 
-/** How the headline's number fits the picture's, where the DLQ has another. */
-function shortfall({ screen, language }: DrillContext, debrief: Debrief): unknown {
-  const parts = debrief.shortfall;
-  if (!parts || !isAboutShortfall(debrief)) return nothing;
-  const isSameNumber = parts.waiting === leftInDlq(screen) && parts.archived === 0;
-  return isSameNumber ? nothing : html`<p class="under-verdict shortfall">${debriefTexts[language].shortfall(parts)}</p>`;
+/** How the headline's number fits the DLQ's, where they differ. */
+function breakdown({ screen, language }: DrillContext, debrief: Debrief): string {
+  const words = debriefTexts[language];
+  const { undecided, counts } = screen;
+  const { shortfall } = debrief;
+  if (isAboutUndecided(debrief) && undecided !== leftInDlq(screen))
+    return words.undecidedParts(undecided, counts.held, counts.quarantined - undecided);
+  if (!shortfall || !isAboutShortfall(debrief)) return '';
+  const isSameNumber = shortfall.waiting === leftInDlq(screen) && shortfall.archived === 0;
+  return isSameNumber ? '' : words.shortfall(shortfall);
+}
+
+function underFailure(context: DrillContext, debrief: Debrief): TemplateResult {
+  const parts = breakdown(context, debrief);
+  return html`${parts ? html`<p class="under-verdict breakdown">${parts}</p>` : nothing}${overlooked(context)}`;
 }
 
 export function verdictScene(context: DrillContext, debrief: Debrief): TemplateResult {
   const text = headline(context.screen, debrief, debriefTexts[context.language]);
   const kinds = { passed: debrief.is_passed, unfinished: leftInDlq(context.screen) > 0 };
-  const under = debrief.is_passed ? underPass(context, debrief) : [shortfall(context, debrief), overlooked(context)];
+  const under = debrief.is_passed ? underPass(context, debrief) : underFailure(context, debrief);
   return scene(
     context,
     html`<div><h2 class="verdict ${classMap(kinds)}" tabindex="-1" ${keepInView()}>${text}</h2>${under}</div>`,

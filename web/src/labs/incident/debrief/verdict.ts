@@ -13,6 +13,10 @@ function harmHeadline({ kind, cases, operations }: Finding, { complications, sco
 
 export const leftInDlq = ({ counts }: Screen): number => counts.quarantined + counts.held;
 
+/** The headline counts the messages without a decision. */
+export const isAboutUndecided = ({ criteria }: Debrief): boolean =>
+  criteria.did_no_harm && criteria.acted_on_evidence && !criteria.decided_all;
+
 /** The headline counts the work that was not recovered. */
 export function isAboutShortfall({ criteria }: Debrief): boolean {
   const hasWorseFault = !criteria.did_no_harm || !criteria.acted_on_evidence || !criteria.decided_all;
@@ -32,7 +36,7 @@ export function headline(screen: Screen, debrief: Debrief, words: DebriefText): 
   if (debrief.is_passed) return improvements > 0 ? headlines.passedWith(improvements) : headlines.passed;
   if (worst && !criteria.did_no_harm) return harmHeadline(worst, debrief, words);
   if (!criteria.acted_on_evidence) return harmless(worst?.kind === 'no_gates' ? headlines.noGates : headlines.unsupported);
-  if (!criteria.decided_all) return words.criteria.decidedCounts(screen.undecided);
+  if (isAboutUndecided(debrief)) return words.criteria.decidedCounts(screen.undecided);
   if (isAboutShortfall(debrief)) return harmless(headlines.tooFew(score.still_waiting));
   return headlines.notStopped;
 }

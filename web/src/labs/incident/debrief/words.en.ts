@@ -9,10 +9,19 @@ const were = (count: number, noun = 'operation') => `${counted(count, noun)} ${c
 
 const messages = (count: number) => counted(count, 'message');
 
+/** The DLQ's messages as a sum, without the parts that are 0. */
+function inDlq(parts: (string | number)[]): string {
+  const sum = parts.filter(Boolean).join(' + ');
+  return sum && `In the DLQ: ${sum}.`;
+}
+
 function shortfall({ waiting, executed, others, archived }: Shortfall): string {
-  const parts = [waiting && `${waiting} of these`, executed && `${executed} done despite a timeout`, others && counted(others, 'other')];
-  const inDlq = parts.filter(Boolean).join(' + ');
-  return [inDlq && `In the DLQ: ${inDlq}.`, archived && `Archived: ${archived} of these.`].filter(Boolean).join(' ');
+  const left = inDlq([
+    waiting && `${waiting} of these`,
+    executed && `${executed} done despite a timeout`,
+    others && counted(others, 'other'),
+  ]);
+  return [left, archived && `Archived: ${archived} of these.`].filter(Boolean).join(' ');
 }
 
 const toImprove = (count: number) => `${['one thing', 'two things', 'three things'][count - 1] ?? `${count} things`} to do differently`;
@@ -48,6 +57,8 @@ export const words = {
     },
   },
   shortfall,
+  undecidedParts: (undecided: number, failed: number, onHold: number) =>
+    inDlq([`${undecided} undecided`, failed && `${failed} HELD after a redrive`, onHold && `${onHold} that you held`]),
   heldFinished: (count: number) => `You held ${operations(count)} with nothing left to do. That is safe, but Archive is for finished work.`,
   gap: {
     late: (count: number, cutoff: string, account: string | null) =>

@@ -1,6 +1,12 @@
 // The debrief in Thai.
 import type { DebriefText } from './words.en.ts';
 
+/** The DLQ's messages as a sum, without the parts that are 0. */
+function inDlq(parts: (string | number)[]): string {
+  const sum = parts.filter(Boolean).join(' + ');
+  return sum && `ใน DLQ: ${sum}`;
+}
+
 export const words: DebriefText = {
   passed: 'ผ่าน',
   notPassed: 'ยังไม่ผ่าน',
@@ -31,10 +37,11 @@ export const words: DebriefText = {
     },
   },
   shortfall: ({ waiting, executed, others, archived }) => {
-    const parts = [waiting && `งานเหล่านี้ ${waiting}`, executed && `timeout แต่ทำแล้ว ${executed}`, others && `ที่เหลือ ${others}`];
-    const inDlq = parts.filter(Boolean).join(' + ');
-    return [inDlq && `ใน DLQ: ${inDlq}`, archived && `Archive แล้ว: งานเหล่านี้ ${archived} รายการ`].filter(Boolean).join('\n');
+    const left = inDlq([waiting && `งานเหล่านี้ ${waiting}`, executed && `timeout แต่ทำแล้ว ${executed}`, others && `ที่เหลือ ${others}`]);
+    return [left, archived && `Archive แล้ว: งานเหล่านี้ ${archived} รายการ`].filter(Boolean).join('\n');
   },
+  undecidedParts: (undecided, failed, onHold) =>
+    inDlq([`ยังไม่ตัดสินใจ ${undecided}`, failed && `redrive ไม่สำเร็จ ${failed}`, onHold && `คุณ Hold ไว้ ${onHold}`]),
   heldFinished: (count) => `คุณ Hold งานที่ไม่ต้องทำอะไรอีกแล้วไว้ ${count} รายการ ซึ่งปลอดภัย แต่งานที่จบแล้วควรใช้ Archive`,
   gap: {
     late: (count, cutoff, account) => `${count} request หลัง ${cutoff} อยู่นอกรายงาน${account ? ` (account=${account})` : ''}`,

@@ -40,11 +40,6 @@ export const providerStyles = css`
     & .coin.unknown {
       background: var(--aside-soft);
     }
-    &[data-answer='not_executed'] .coin {
-      color: var(--ink);
-      background: var(--card);
-      border-color: var(--line-strong);
-    }
     & :is(.name, .answer) {
       white-space: nowrap;
     }
@@ -139,8 +134,8 @@ function answerOf(group: Group | undefined): 'executed' | 'not_executed' | 'unkn
   return answer === 'executed' || answer === 'not_executed' ? answer : 'unknown';
 }
 
-/** A coin is a side effect, so only work that was done has a full one. */
-const SIGNS = { executed: coin('1'), not_executed: coin('0'), unknown: coin('?', 'unknown') };
+/** A coin is a side effect, so work that was not done has none. */
+const SIGNS = { executed: coin(''), not_executed: nothing, unknown: coin('?', 'unknown') };
 
 export function provider(context: DrillContext): TemplateResult {
   const { screen, words } = context;
@@ -149,10 +144,10 @@ export function provider(context: DrillContext): TemplateResult {
   const hasQuestion = !screen.debrief && screen.groups.length > 0;
   const group = hasQuestion ? screen.groups.find((group) => isOpenLane(group, context)) : undefined;
   const answer = answerOf(group);
-  return html`<div class="provider" data-answer=${hasQuestion ? answer : nothing}>
+  return html`<div class="provider">
     <p class="actor" aria-hidden="true">${cast('bank', 60, kinds.length > 0)}${hasQuestion ? SIGNS[answer] : nothing}</p>
     ${answer === 'unknown' ? nothing : html`<p class="answer" aria-hidden="true">${words.scene.answers[answer]}</p>`}
     <p class="name"><span aria-hidden=${Boolean(group)}>${words.table.provider}</span>${group ? html`<span class="unseen">${providerAnswer(group, context)}</span>` : nothing}</p>
-    ${kinds.length > 0 ? html`<p class="harms">${kinds.map((kind) => html`<b data-harm=${kind}>${words.scene.harms[kind](harms[kind])}</b> `)}</p>` : nothing}
+    ${kinds.length > 0 ? html`<p class="harms">${kinds.map((kind) => html`<b>${words.scene.harms[kind](harms[kind])}</b> `)}</p>` : nothing}
   </div>`;
 }
