@@ -5,6 +5,7 @@ import { words as evidenceWords } from '../../../web/src/labs/incident/evidence/
 import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { faults } from '../axe.ts';
 import { referenceLink } from '../drill-reference.ts';
+import { embed, hosts } from '../embedded-view.ts';
 import { expect, Lab, testOf } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 
@@ -47,6 +48,20 @@ test('a redrive above the limit says so, in the task line, the message and the n
   await expect(page.getByRole('radio', { name: '10', exact: true })).toBeChecked();
   await expect(page.locator('dialog .failed-rate')).toHaveText(words.redrive.failedRate(100, 20));
 });
+
+for (const [host, lang] of hosts.flatMap((host) => ['th', 'en'].map((lang) => [host, lang] as const))) {
+  test(`in a host page's ${host} on a phone, in ${lang}, the rate’s warning does not move Stop`, async ({ page }) => {
+    await page.setViewportSize(windows.phone);
+    const start = `${READY}~${whole('11611_12231_13231_13631', 50)}..p.payments-v2-3`;
+    const frame = await embed(page, host, { lab: 'incident-v2', start, lang });
+    const stop = frame.locator('[data-action=stop]');
+    const place = await stop.boundingBox();
+    await frame.locator('[data-action=next-minute]').dispatchEvent('click');
+    await expect(frame.locator('.drill-question')).toContainText(/50.*20/);
+    await page.evaluate(() => scrollTo(0, 0));
+    expect(await stop.boundingBox()).toEqual(place);
+  });
+}
 
 test('a new canary after a fix does not repeat a rate above the limit', async ({ page, opened }) => {
   await opened(`${READY}..p.payments-v2-3`);

@@ -43,6 +43,9 @@ export const drillDockStyles = css`
   /* In a host page the buttons follow the question, which must not move them. */
   .embedded .dock:has(.drill-question.due) .messages {
     min-height: 2lh;
+    & > .banner + .drill-question {
+      margin-block-start: 0;
+    }
   }
   .dock .messages > .close-failed {
     min-height: 44px;

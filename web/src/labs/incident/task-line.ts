@@ -161,9 +161,8 @@ export function taskLine(context: DrillContext): string {
   const { screen, autoplay, words } = context;
   const rate = rateWarning(context);
   if (runningRedrive(context)) {
-    const warnings = [rate, errorWarning(context)].filter(Boolean);
-    if (warnings.length > 0) return words.join(warnings);
-    return autoplay.isPlaying ? words.tasks.watch : words.progress.paused;
+    // In a host page, more than one warning would move Stop.
+    return rate || errorWarning(context) || (autoplay.isPlaying ? words.tasks.watch : words.progress.paused);
   }
   const { forward, instead, due } = nextStep(context);
   const asked = instead || question(context) || due;

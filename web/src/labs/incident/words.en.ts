@@ -117,8 +117,8 @@ export const words = {
   },
   failed: {
     overLimit: (count: number, rate: number, limit: number) =>
-      `You sent ${rate} a minute, but the provider’s limit is ${limit}, so ${messages(count)} timed out.`,
-    otherError: (rate: number, limit: number) => `${rate} a minute is above the provider’s limit of ${limit}, but these had another error.`,
+      `You sent ${rate} a minute, over the limit of ${limit}, so ${count} timed out.`,
+    otherError: (rate: number, limit: number) => `${rate} a minute is over the limit of ${limit}, but this is another error.`,
     withError: (error: string) => `Redriven messages are failing with “${error}”.`,
   },
   tasks: {
