@@ -10,6 +10,7 @@ use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
+use toml_writer::ToTomlValue as _;
 
 /// Modules that one Cargo command builds.
 #[derive(PartialEq)]
@@ -215,8 +216,8 @@ pub(crate) fn course_vectors() -> Command {
 
 /// A Cargo command with the settings of the release modules.
 fn optimised(command: &str, settings: &Group) -> Command {
-    let mut cargo =
-        cargo(&[command, "--quiet", "--target", WASM, "--profile", SHIPPED, "--config", &rustflags()]);
+    let mut cargo = cargo(&[command, "--quiet", "--target", WASM, "--profile", SHIPPED]);
+    cargo.args(["--config", &rustflags(&cargo_home(), &root())]);
     cargo.args(settings.overrides);
     cargo
 }
@@ -296,13 +297,16 @@ fn glue(module: &Path, name: &str, folder: &Path) -> Outcome {
     )
 }
 
-/// The rustc flags that strip this machine's paths from a module's panic messages.
-fn rustflags() -> String {
+fn cargo_home() -> PathBuf {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
-    let home = home.or_else(|| Some(std::env::home_dir()?.join(".cargo"))).unwrap_or_default();
-    let [registry, checkout] = [home.join("registry/src"), root()]
+    home.or_else(|| Some(std::env::home_dir()?.join(".cargo"))).unwrap_or_default()
+}
+
+/// The rustc flags that strip this machine's paths from a module's panic messages, as TOML for Cargo's `--config`.
+fn rustflags(cargo_home: &Path, checkout: &Path) -> String {
+    let flags = [&cargo_home.join("registry/src"), checkout]
         .map(|folder| format!("--remap-path-prefix={}=", folder.display()));
-    format!("target.{WASM}.rustflags=[{registry:?},{checkout:?}]")
+    format!("target.{WASM}.rustflags={}", flags.to_toml_value())
 }
 
 /// Moves every file from `draft` to `folder`. Scripts go last, so a file watcher that sees a new script also finds its wasm.
@@ -322,4 +326,19 @@ fn move_files(draft: &Path, folder: &Path) -> Outcome {
             "Is target/ writable, and is there space?",
         )
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Path, cargo, rustflags};
+    use crate::process::output;
+
+    #[test]
+    fn cargo_accepts_the_flags_for_any_folder_name() {
+        for folder in ["/home/งานของฉัน [1] (it's)", r"C:\Users\ผู้ใช้", r#"/a "b" it's"#]
+        {
+            let flags = rustflags(Path::new(folder), Path::new(folder));
+            assert!(output(&mut cargo(&["locate-project", "--config", &flags]), "").is_ok(), "{flags}");
+        }
+    }
 }
