@@ -1,5 +1,6 @@
 //! The project's task runner: `cargo xtask COMMAND`.
 
+mod checkout;
 mod failure;
 mod process;
 mod remarks;
@@ -28,6 +29,7 @@ mod folder_map;
 mod tidy;
 mod types;
 mod uncompiled;
+mod moved;
 mod api;
 mod check;
 mod conformance;
@@ -42,6 +44,7 @@ mod labs;
 mod changes;
 mod ci;
 
+use checkout::root;
 use failure::{Failure, Outcome};
 use std::num::NonZero;
 use std::path::PathBuf;
@@ -122,14 +125,6 @@ fn main() -> ExitCode {
             ExitCode::FAILURE
         }
     }
-}
-
-/// The root folder of the checkout.
-fn root() -> PathBuf {
-    let mut root = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
-    root.pop();
-    root.pop();
-    root
 }
 
 /// Cargo's target directory, wherever it is configured to be. It is found from this executable, which is in its `debug` folder.

@@ -3,7 +3,7 @@
 use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, output, program};
 use crate::test::{COMPILE, READ};
-use crate::{check_each_parallel, durations, scope, uncompiled};
+use crate::{check_each_parallel, durations, moved, scope, uncompiled};
 use regex_lite::Regex;
 use std::path::Path;
 use std::process::Command;
@@ -166,11 +166,10 @@ fn programs() -> Outcome<&'static [Suite]> {
     if let Some(programs) = PROGRAMS.get() {
         return Ok(programs);
     }
-    // This is the longest build, so Cargo names each crate. Its progress bar would garble the lines of concurrent jobs.
-    let mut build = cargo(&["test", "--no-run", "--message-format=json-render-diagnostics"]);
-    let messages = output(build.env("CARGO_TERM_PROGRESS_WHEN", "never"), COMPILE)?;
-    let mut suites = read(&messages)
-        .ok_or_else(|| Failure::new("Cargo's list of test programs was not understood", UPDATE))?;
+    let mut suites = build_programs()?;
+    if remove_stale(&suites)? {
+        suites = build_programs()?;
+    }
     suites.sort_by_key(|suite| {
         let name = suite.command(&[]).0;
         LONGEST_SUITES.iter().position(|it| *it == name).unwrap_or(usize::MAX)
@@ -178,14 +177,35 @@ fn programs() -> Outcome<&'static [Suite]> {
     Ok(PROGRAMS.get_or_init(|| suites))
 }
 
+fn build_programs() -> Outcome<Vec<Suite>> {
+    // This is the longest build, so Cargo names each crate. Its progress bar would garble the lines of concurrent jobs.
+    let mut build = cargo(&["test", "--no-run", "--message-format=json-render-diagnostics"]);
+    let messages = output(build.env("CARGO_TERM_PROGRESS_WHEN", "never"), COMPILE)?;
+    read(&messages).ok_or_else(|| Failure::new("Cargo's list of test programs was not understood", UPDATE))
+}
+
+/// Removes the programs that were compiled before the checkout [moved]. Returns whether there were any.
+fn remove_stale(suites: &[Suite]) -> Outcome<bool> {
+    let mut has_removed = false;
+    for suite in suites {
+        if let Suite::Program { folder, executable, .. } = suite {
+            has_removed |= moved::remove_if_stale(Path::new(executable), Path::new(folder))?;
+        }
+    }
+    Ok(has_removed)
+}
+
 /// Parses the test programs from Cargo's JSON messages. Returns `None` if there are none, or an entry is incomplete.
 /// It uses no JSON library, because compiling one would slow the first run of every xtask command.
 fn read(messages: &str) -> Option<Vec<Suite>> {
     let is_test = Regex::new(r#""profile":\{[^}]*"test":true"#).ok()?;
+    let string = Regex::new(r#"^"((?:[^"\\]|\\.)*)""#).ok()?;
+    let escape = Regex::new(r#"\\(["\\])"#).ok()?;
     let suite = |line: &str| {
         let field = |key: &str| {
-            let value = line.split_once(&format!(r#""{key}":""#))?.1.split_once('"')?.0;
-            Some(value.replace(r"\\", r"\"))
+            let rest = line.split_once(&format!(r#""{key}":"#))?.1;
+            let escaped = string.captures(rest)?.get(1)?.as_str();
+            Some(escape.replace_all(escaped, "$1").into_owned())
         };
         let folder = Path::new(&field("manifest_path")?).parent()?.to_owned();
         let name = format!("{}/{}", folder.file_name()?.to_str()?, field("name")?);
@@ -206,6 +226,13 @@ mod tests {
         let cli = TEST.replace(r#""0","test":true"#, r#""0","test":false"#);
         let [name, folder, executable] = ["cli/cron", "/a b/cli", r"/t\cron-1"].map(String::from);
         assert_eq!(read(&format!("{cli}\n{TEST}")), Some(vec![Suite::Program { name, folder, executable }]));
+    }
+
+    #[test]
+    fn a_folder_name_may_have_quotes() {
+        let [name, folder, executable] = ["cli/cron", r#"/"ฉัน"/cli"#, r"/t\cron-1"].map(String::from);
+        let message = TEST.replace("a b", r#"\"ฉัน\""#);
+        assert_eq!(read(&message), Some(vec![Suite::Program { name, folder, executable }]));
     }
 
     #[test]
