@@ -237,7 +237,7 @@ fn bodies() {
                 speed(peer),
                 peer.as_secs_f64() / ours.as_secs_f64()
             ),
-            None => println!("; Python skipped: python3 did not run"),
+            None => println!("; Python skipped: it did not start"),
         }
     }
 }
@@ -258,7 +258,7 @@ fn order(lines: u32) -> String {
 }
 
 fn python(texts: &[String]) -> Option<Duration> {
-    let mut child = Command::new("python3")
+    let mut child = Command::new(if cfg!(windows) { "python" } else { "python3" })
         .args(["-c", PYTHON])
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())

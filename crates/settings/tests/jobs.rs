@@ -12,6 +12,8 @@ mod programs;
 
 use settings::{Analysis, Input, Options, QueueStatus, Severity, analyze, apply_fixes};
 
+const PYTHON_COMMAND: &str = if cfg!(windows) { "python" } else { "python3" };
+
 macro_rules! case {
     ($name:literal) => {
         ($name, include_str!(concat!("../../../tests/settings/findings/", $name)))

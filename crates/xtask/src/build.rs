@@ -4,7 +4,7 @@ use crate::failure::{Failure, Outcome};
 use crate::process::{npm, npm_tool, output, program, run, run_quietly};
 use crate::progress::{reporting_steps, step};
 use crate::stamp::Stamp;
-use crate::{changes, modules, root, say, suites, target};
+use crate::{changes, modules, python, root, say, suites, target};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -35,8 +35,7 @@ const EMBED_SUMMARY: &str = "  dist-embed/dlq-lab.js          the <dlq-lab> elem
   dist-embed/embed.html          the same labs, for an iframe
   dist-embed/dlq-lab-loader.js   loads the element in a documentation site
   dist-embed/index.html          an example page
-Next: copy the first two files next to your own page, and serve it over HTTP. To try the example, run
-  python3 -m http.server --bind 127.0.0.1 --directory dist-embed";
+Next: copy the first two files next to your own page, and serve it over HTTP. To try the example, run";
 
 /// Runs a Vite build as one step. Its lists of chunks and its advice are of use only if it fails.
 fn bundle(what: &str, vite: &mut Command) -> Outcome {
@@ -63,6 +62,7 @@ pub(crate) fn embed() -> Outcome {
     })?;
     say("wrote");
     println!("{EMBED_SUMMARY}");
+    println!("  {} -m http.server --bind 127.0.0.1 --directory dist-embed", python::COMMAND);
     Ok(())
 }
 

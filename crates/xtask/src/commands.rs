@@ -2,7 +2,7 @@
 
 use crate::failure::Outcome;
 use crate::process::{cargo, program, run};
-use crate::{say, target};
+use crate::{python, say, target};
 
 /// Regenerates `tests/intake/commands/arrivals.json`. The README in that folder lists what each program needs.
 pub(crate) fn commands() -> Outcome {
@@ -15,7 +15,7 @@ pub(crate) fn commands() -> Outcome {
     let script =
         ["tests/intake/commands/run.py", &printed.to_string_lossy(), "tests/intake/commands/arrivals.json"];
     run(
-        &mut program("python3", &script),
+        &mut program(python::COMMAND, &script),
         "Install what the first line of tests/intake/commands/run.py names.",
     )
 }

@@ -8,6 +8,9 @@ use crate::{root, say, target};
 use std::path::PathBuf;
 use std::process::Command;
 
+/// The system's Python. On Windows, `python3` is often only a shortcut to the Microsoft Store.
+pub(crate) const COMMAND: &str = if cfg!(windows) { "python" } else { "python3" };
+
 const REQUIREMENTS: &str = "tests/redrive/requirements.txt";
 const MKDOCS: &str = "tests/browser/mkdocs/requirements.txt";
 const CONSTRAINTS: &str = "tests/redrive/constraints.txt";
@@ -53,14 +56,14 @@ pub(crate) fn install() -> Outcome {
     say("installing the pinned Python packages");
     Stamp::forget("python");
     let next = "Install Python 3.11 or later with pip, and check that PyPI is reachable.";
-    let (python, environment) = (if cfg!(windows) { "python" } else { "python3" }, target().join("python"));
+    let environment = target().join("python");
     // A CI cache can keep the folders and links without their files, and uv refuses to replace such an environment.
     remove_folder(&environment)?;
     remove_folder(&target().join("uv"))?;
-    let mut pip = program(python, &["-m", "pip", "install", "--quiet", UV, "--target"]);
+    let mut pip = program(COMMAND, &["-m", "pip", "install", "--quiet", UV, "--target"]);
     run(pip.arg(target().join("uv")).env("PIP_ROOT_USER_ACTION", "ignore"), next)?;
     let uv = || program(target().join("uv/bin/uv"), &["--quiet", "--no-python-downloads"]);
-    run(uv().args(["venv", "--python", python]).arg(&environment), next)?;
+    run(uv().args(["venv", "--python", COMMAND]).arg(&environment), next)?;
     run(
         uv().args(["pip", "install", "-r", REQUIREMENTS, "-r", MKDOCS, "-c", CONSTRAINTS, "--python"])
             .arg(&environment),

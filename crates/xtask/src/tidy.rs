@@ -64,6 +64,12 @@ const RULES: &[Rule] = &[
         applies_to: |file| page(file),
         reason: "nothing pasted is interpreted as markup or code, and JavaScript never parses a body",
     },
+    Rule {
+        // Everywhere but directly after a brace, as in the reason's `else`.
+        pattern: r#"([(\[]|[^{] )"python3""#,
+        applies_to: |file| is_rust_test(file) || file.starts_with("crates/xtask/"),
+        reason: r#"Windows has no python3; write `if cfg!(windows) { "python" } else { "python3" }`"#,
+    },
 ];
 
 static PATTERNS: LazyLock<Vec<Regex>> = LazyLock::new(|| {
@@ -72,6 +78,10 @@ static PATTERNS: LazyLock<Vec<Regex>> = LazyLock::new(|| {
 
 fn rust(file: &str) -> bool {
     file.starts_with("crates/") && (file.ends_with(".rs") || file.ends_with(".toml"))
+}
+
+fn is_rust_test(file: &str) -> bool {
+    file.ends_with(".rs") && file.split('/').any(|folder| folder == "tests")
 }
 
 /// The crates outside the core. Every other crate, including a new one, is a core crate.
@@ -168,6 +178,8 @@ mod tests {
             ("web/src/labs/lifecycle/lifecycle-lab.ts", "if (record.redrives < 1) {"),
             ("web/src/labs/lifecycle/lifecycle-lab.ts", "JSON.parse(text)"),
             ("web/src/core/engine.ts", "element.innerHTML = body;"),
+            ("crates/cli/tests/check/mod.rs", "Command::new(\"python3\")"),
+            ("tests/native/bench.rs", "check(&[\"--\", \"python3\"])"),
         ] {
             assert!(refused(file, line), "{file}: {line}");
         }
@@ -185,6 +197,7 @@ mod tests {
             ("web/src/labs/lifecycle/lifecycle-lab.ts", "// Press redrive when state === 'HELD'"),
             ("web/src/ui/diagram/routes.ts", "if (to === 'HELD') {"),
             ("web/src/labs/lifecycle/lifecycle-lab.ts", "html`<p>${text.gates.title}</p>`"),
+            ("tests/native/bench.rs", r#"if cfg!(windows) { "python" } else { "python3" }"#),
         ] {
             assert!(!refused(file, line), "{file}: {line}");
         }

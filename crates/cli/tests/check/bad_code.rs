@@ -1,6 +1,6 @@
 //! Code that cannot be checked gets exit status 2 and a reason.
 
-use super::{ADAPTER, JAVASCRIPT, PYTHON, Project, Run, insert_after};
+use super::{ADAPTER, JAVASCRIPT, PYTHON, PYTHON_COMMAND, Project, Run, insert_after};
 use serde_json::Value;
 
 #[track_caller]
@@ -51,15 +51,21 @@ fn an_empty_file_lacks_the_functions() {
 #[test]
 fn an_endless_loop_or_a_hung_process_times_out() {
     error(&check_with("a.js", "for (;;);", &["--json", "--timeout=1"]).0, "timeout");
-    error(&Project::new().check(&["--json", "--timeout=1", "--", "sleep", "600"]), "timeout");
+    let hung = [PYTHON_COMMAND, "-c", "import time; time.sleep(600)"];
+    error(&Project::new().check(&[&["--json", "--timeout=1", "--"], &hung[..]].concat()), "timeout");
 }
 
 #[test]
 fn the_python_adapter_names_the_line_of_an_endless_loop() {
     let project = Project::new();
-    let run = project
-        .write("a.py", "\n\nwhile True: pass")
-        .check(&["--json", "--", "python3", ADAPTER, "a.py", "2"]);
+    let run = project.write("a.py", "\n\nwhile True: pass").check(&[
+        "--json",
+        "--",
+        PYTHON_COMMAND,
+        ADAPTER,
+        "a.py",
+        "2",
+    ]);
     assert_eq!(error(&run, "timeout")["line"], 3);
 }
 
@@ -73,8 +79,16 @@ fn an_early_exit_names_the_call() {
 
 #[test]
 fn stray_output_is_rejected_even_after_the_last_reply() {
-    for script in ["echo hello", "python3 \"$0\" a.py 120; printf hello"] {
-        let run = Project::new().write("a.py", PYTHON).check(&["--json", "--", "sh", "-c", script, ADAPTER]);
+    let after_the_adapter = "import subprocess, sys; subprocess.run([sys.executable, sys.argv[1], 'a.py', '120']); print('hello', end='')";
+    for script in ["print('hello')", after_the_adapter] {
+        let run = Project::new().write("a.py", PYTHON).check(&[
+            "--json",
+            "--",
+            PYTHON_COMMAND,
+            "-c",
+            script,
+            ADAPTER,
+        ]);
         assert_eq!(error(&run, "stray_output")["detail"], "hello");
     }
 }

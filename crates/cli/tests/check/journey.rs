@@ -1,6 +1,6 @@
 //! From a starter to a pass, and the mistakes in a command line on the way.
 
-use super::{ADAPTER, JAVASCRIPT, PYTHON, Project, insert_after};
+use super::{ADAPTER, JAVASCRIPT, PYTHON, PYTHON_COMMAND, Project, insert_after};
 use std::fs;
 
 #[test]
@@ -8,7 +8,7 @@ fn a_starter_fails_its_generated_test_and_the_solution_passes_it() {
     let python = insert_after(PYTHON, "def consume", "        import sibling; print('consuming')").0;
     let javascript = insert_after(JAVASCRIPT, "function consume", "console.log('consuming');").0;
     for (language, file, test, interpreter, solution) in [
-        ("python", "lifecycle.py", "tests/test_run.py", "python3", python),
+        ("python", "lifecycle.py", "tests/test_run.py", PYTHON_COMMAND, python),
         (
             "javascript",
             "lifecycle.js",
@@ -45,7 +45,7 @@ fn a_starter_fails_its_generated_test_and_the_solution_passes_it() {
 fn a_command_that_only_differs_breaks_no_invariant() {
     let project = Project::new();
     project.write("a.py", &PYTHON.replace("approval_required", "denied"));
-    let report = project.check(&["--json", "--", "python3", ADAPTER, "a.py", "120"]).json(1);
+    let report = project.check(&["--json", "--", PYTHON_COMMAND, ADAPTER, "a.py", "120"]).json(1);
     assert_eq!(report["version"], 1);
     assert_eq!(report["verdict"], "differs");
     assert_eq!(report["shortest"]["steps"][1]["expected"]["answer"], "HELD:approval_required");

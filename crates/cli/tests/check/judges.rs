@@ -1,6 +1,6 @@
 //! The checker agrees with the independent judges of tests/code/judge on every known wrong file and a seeded sample of the rest.
 
-use super::Project;
+use super::{PYTHON_COMMAND, Project};
 
 const COMPARE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/code/judge/compare.py");
 const SAMPLE: &[&str] = &["--solutions=1", "--mutants=4", "--checks=2", "--state-machine-checks=1"];
@@ -9,8 +9,8 @@ const SAMPLE: &[&str] = &["--solutions=1", "--mutants=4", "--checks=2", "--state
 #[test]
 fn passes_correct_solutions_and_no_mutant_that_a_judge_rejects() {
     let limits = if std::env::var_os("DLQ_LAB_JUDGE_ALL").is_some() { &[] } else { SAMPLE };
-    let run =
-        Project::new().run("python3", &[&["-B", COMPARE, env!("CARGO_BIN_EXE_dlq-lab")], limits].concat());
+    let run = Project::new()
+        .run(PYTHON_COMMAND, &[&["-B", COMPARE, env!("CARGO_BIN_EXE_dlq-lab")], limits].concat());
     run.assert_prints(0, &[]);
     println!("{}", run.stdout);
 

@@ -1,6 +1,6 @@
 //! Mutation testing: each one-line change to the Python solution is caught, or is equivalent for a stated reason.
 
-use super::{ADAPTER, PYTHON, Project};
+use super::{ADAPTER, PYTHON, PYTHON_COMMAND, Project};
 use dlq_lab::codecheck::lifecycle::{Check, Report, Verdict};
 use dlq_lab::host::{Child, NativeHost};
 use dlq_lab::report::Language;
@@ -77,7 +77,8 @@ fn mutants() -> Vec<Mutant> {
 /// Checks a file only up to its first failing run, which takes a fraction of a full check.
 pub(crate) fn first_failure(project: &Project, file: &str) -> Report {
     let (host, path) = (NativeHost::default(), project.0.path().join(file));
-    let mut child = Child::spawn(&host, "python3", &["-S", ADAPTER, path.to_str().unwrap(), "120"]).unwrap();
+    let mut child =
+        Child::spawn(&host, PYTHON_COMMAND, &["-S", ADAPTER, path.to_str().unwrap(), "120"]).unwrap();
     let mut check = Check::new();
     while check.report().shortest().is_none()
         && let Some(batch) = check.next_batch()
@@ -108,7 +109,7 @@ fn every_mutant_is_equivalent_or_yields_a_test_that_only_the_solution_passes() {
     println!("{caught} of {} mutants caught", mutants.len());
     project
         .write("solution.py", PYTHON)
-        .run("python3", &["-c", RUN_TESTS])
+        .run(PYTHON_COMMAND, &["-c", RUN_TESTS])
         .assert_prints(0, &[&format!("{caught} tests")]);
     assert_eq!(survivors, EQUIVALENT.iter().map(|&(changed, next, _)| (changed, next)).collect::<Vec<_>>());
     assert!(caught >= 60);

@@ -1,7 +1,7 @@
 //! Wrong Python state machines that single calls do not expose, and correct ones in other styles.
 
 use super::mutants::{RUN_TESTS, first_failure};
-use super::{PYTHON, Project};
+use super::{PYTHON, PYTHON_COMMAND, Project};
 use dlq_lab::codecheck::lifecycle::{Note, Verdict};
 use dlq_lab::report::Language;
 use dlq_lab::report::check::{Syntax, unit_test};
@@ -75,7 +75,10 @@ fn a_mistake_has_a_short_run_a_note_and_a_test_that_only_the_solution_passes() {
             &unit_test(&report, Syntax::Python, &file, Language::En).unwrap(),
         );
     }
-    project.write("solution.py", PYTHON).run("python3", &["-c", RUN_TESTS]).assert_prints(0, &["9 tests"]);
+    project
+        .write("solution.py", PYTHON)
+        .run(PYTHON_COMMAND, &["-c", RUN_TESTS])
+        .assert_prints(0, &["9 tests"]);
 }
 
 #[test]
@@ -89,7 +92,10 @@ fn a_shallow_copy_of_the_body_misses_a_nested_edit_in_place() {
         1,
         &["a.py: Not passed yet", r#"demo.record.body["clip"]["tag"] = "ข""#, "edits the body in place"],
     );
-    project.write("solution.py", PYTHON).run("python3", &["-c", RUN_TESTS]).assert_prints(0, &["1 tests"]);
+    project
+        .write("solution.py", PYTHON)
+        .run(PYTHON_COMMAND, &["-c", RUN_TESTS])
+        .assert_prints(0, &["1 tests"]);
 }
 
 #[test]

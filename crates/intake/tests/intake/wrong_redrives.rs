@@ -216,6 +216,7 @@ fn succeeds(export: &Value, setup: &str) -> bool {
 }
 
 #[test]
+#[cfg_attr(windows, ignore = "the command is for a POSIX shell")]
 fn the_rabbitmq_command_fails_unless_the_body_was_routed() {
     let export = fixture("rabbit-failed-publish");
     let run =
@@ -227,6 +228,7 @@ fn the_rabbitmq_command_fails_unless_the_body_was_routed() {
 }
 
 #[test]
+#[cfg_attr(windows, ignore = "the command is for a POSIX shell")]
 fn the_laravel_command_fails_when_the_job_is_missing() {
     let export = json!({"id": 5, "connection": "c", "queue": "q", "payload": "{}", "exception": "E", "failed_at": TODAY});
     assert!(succeeds(&export, "php() { echo '5 DONE'; }"));

@@ -224,7 +224,7 @@ fn comments_strings_unrelated_code_aliases_and_layout_change_no_result() {
 #[test]
 fn generated_constants_agree_with_python_or_are_undecidable() {
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/jobs/celery_constants.py");
-    let output = Command::new("python3").args([script, &cases(80).to_string()]).output().unwrap();
+    let output = Command::new(super::PYTHON_COMMAND).args([script, &cases(80).to_string()]).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let projects: Vec<(BTreeMap<String, String>, i64)> = serde_json::from_slice(&output.stdout).unwrap();
     let (mut known, mut wrong) = (0, Vec::new());

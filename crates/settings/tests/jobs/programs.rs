@@ -24,7 +24,7 @@ struct Language {
 const CELERY: Language = Language {
     file: "tasks.py",
     runner: [
-        "python3",
+        super::PYTHON_COMMAND,
         "-c",
         r#"
 import itertools, json, os, sys, types

@@ -139,7 +139,8 @@ fn facts(text: &str) -> Vec<String> {
 #[expect(clippy::disallowed_methods, reason = "only the test reads the environment")]
 fn assignments_calls_and_imports_agree_with_python() {
     let tests = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/syntax");
-    let output = Command::new(std::env::var("PYTHON").unwrap_or("python3".to_owned()))
+    let default_python = if cfg!(windows) { "python" } else { "python3" };
+    let output = Command::new(std::env::var("PYTHON").unwrap_or(default_python.to_owned()))
         .args([&format!("{tests}/python_outline.py"), "150", tests])
         .args(std::env::var_os("PYTHON_CORPUS").iter().flat_map(std::env::split_paths))
         .output()
