@@ -1,5 +1,4 @@
 // How the lab is built: the static site, by `--mode` the forms that are one file (web/build/forms.ts), and the development server.
-import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin, type UserConfig } from 'vite';
 import { bindings, core } from './web/build/core.ts';
 import { development } from './web/build/development.ts';
@@ -12,14 +11,12 @@ import { missingFiles } from './web/build/missing-files.ts';
 import { offline } from './web/build/offline.ts';
 import { labOutline } from './web/build/outline.ts';
 import { pages } from './web/build/pages.ts';
+import { root } from './web/build/root.ts';
 import { readRules } from './web/build/rules.ts';
 import { sandboxRunner } from './web/build/sandbox.ts';
 import { translations } from './web/build/translations.ts';
 
-const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
-
-/** The checkout. */
-const root = path('.').replace(/[\\/]$/, '');
+const path = (relative: string) => `${root}/${relative}`;
 
 /** The rules that the page shows: lines of the core's own files, never a copy. */
 const rules: Plugin = {

@@ -45,6 +45,7 @@ export default defineConfig({
   },
   projects: [
     { name: 'journey', testMatch: '*.journey.ts' },
+    { name: 'build', testMatch: '*.build.ts' },
     // Projects start in this order, and these tests take longest.
     { name: 'course', testMatch: 'page/course.spec.ts' },
     { name: 'page', testMatch: '*.spec.ts', testIgnore: 'page/course.spec.ts' },

@@ -2,12 +2,12 @@
 //
 // The page imports `manifests` too. A browser has no folders: it gets them as they were when the page was built.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 import type { Manifest } from '../src/core/manifest.ts';
 import { type LabName, order } from '../src/site/structure.ts';
+import { root } from './root.ts';
 
-export const source = fileURLToPath(new URL('../src', import.meta.url));
+export const source = `${root}/web/src`;
 
 /** A manifest and its folder in `web/src`. */
 export type Located = Manifest & { folder: string };

@@ -6,7 +6,7 @@
 // The element's types are written by hand, because those of its class name a library that is inside the module. A test
 // compares attributes, events and properties of class, manifest, types and docs/reference/element.md.
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { posix } from 'node:path';
 import ts from 'typescript';
 import { languages } from '../src/ui/text/language.ts';
 import { locatedManifests } from './manifests.ts';
@@ -33,7 +33,7 @@ export function writeDeclarations(root: string, folder: string): void {
     const template = readTemplate(root, file);
     writeFileSync(`${folder}/${file}`, template.replaceAll("'{{labs}}'", labs.join(' | ')));
   }
-  writeTypes(root, `${folder}/engine`);
+  writeTypes(root, folder);
 }
 
 /** The checkout's own package.json, without what only the checkout needs. */
@@ -45,6 +45,8 @@ function manifest(root: string): string {
 
 /** The types of the engine, as they stand in its own files: those that a program can come to, and no others. */
 function writeTypes(root: string, folder: string): void {
+  // These paths start at the package's `folder`. They have forward slashes on Windows too, as TypeScript reports them.
+  const { dirname, join, relative } = posix;
   const written = new Map<string, string>();
   const { options } = ts.parseJsonConfigFileContent(ts.readConfigFile(`${root}/tsconfig.json`, ts.sys.readFile).config, ts.sys, root);
   const program = ts.createProgram([`${root}/web/src/entries/engine/headless.ts`, `${root}/web/src/entries/virtual.d.ts`], {
@@ -53,21 +55,21 @@ function writeTypes(root: string, folder: string): void {
     declaration: true,
     emitDeclarationOnly: true,
     stripInternal: true,
-    outDir: folder,
+    outDir: '/engine',
     rootDir: `${root}/web/src`,
   });
   // In the package, the entry points and `core/` are directly in the engine's folder.
-  const placed = (path: string) => path.replace(`${folder}/entries/engine/`, `${folder}/`).replace(`${folder}/core/`, `${folder}/`);
+  const placed = (path: string) => path.replace(/^\/engine\/(entries\/engine|core)\//, '/engine/');
   program.emit(undefined, (path, text) => {
-    const moved = (other: string) => relative(dirname(placed(path)), placed(join(dirname(path), other))).replaceAll('\\', '/');
+    const moved = (other: string) => relative(dirname(placed(path)), placed(join(dirname(path), other)));
     written.set(placed(path), text.replaceAll(/from '(\.\.?\/[\w./-]+)\.ts'/g, (_, other) => `from './${moved(other)}.js'`.replace('./../', '../')));
   });
-  const wanted = [`${folder}/headless.d.ts`];
+  const wanted = ['/engine/headless.d.ts'];
   for (const path of wanted) {
     const text = written.get(path);
     if (text === undefined) throw new Error(`${path} has no types`);
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text);
+    mkdirSync(`${folder}${dirname(path)}`, { recursive: true });
+    writeFileSync(`${folder}${path}`, text);
     for (const [, other] of text.matchAll(/from '(\.[^']+)\.js'/g)) {
       const next = join(dirname(path), `${other}.d.ts`);
       if (!wanted.includes(next)) wanted.push(next);

@@ -15,12 +15,13 @@ export async function writeSizes(folder: string): Promise<void> {
     .sort();
   const row = async (file: string): Promise<string> => {
     const bytes = await readFile(file);
+    const name = relative(folder, file).replaceAll('\\', '/');
     // Compressing these archives again would take seconds and save nothing.
-    if (relative(folder, file).startsWith('dlq-lab-scorm-')) return `| ${relative(folder, file)} |${` ${bytes.length.toLocaleString('en')} |`.repeat(3)}`;
-    const quality = /^(dlq-lab|embed|labs|package|python)/.test(relative(folder, file)) ? 5 : 11;
+    if (name.startsWith('dlq-lab-scorm-')) return `| ${name} |${` ${bytes.length.toLocaleString('en')} |`.repeat(3)}`;
+    const quality = /^(dlq-lab|embed|labs|package|python)/.test(name) ? 5 : 11;
     const compressed = await Promise.all([byGzip(bytes, { level: 9 }), byBrotli(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } })]);
     const sizes = [bytes, ...compressed].map(({ length }) => length.toLocaleString('en'));
-    return `| ${relative(folder, file)} | ${sizes.join(' | ')} |`;
+    return `| ${name} | ${sizes.join(' | ')} |`;
   };
   const rows = await Promise.all(files.map(row));
   writeFileSync(`${folder}/sizes.md`, ['# Sizes in bytes', '', 'Brotli has quality 11 for the site, and 5 for the large embeddable files, the package and the Python runtime. The SCORM packages are not compressed again.', '', '| file | raw | gzip | brotli |', '|---|--:|--:|--:|', ...rows, ''].join('\n'));

@@ -1,10 +1,10 @@
 // Words that stand in the pages' HTML alone: no script carries them.
 import { existsSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import type { LabName } from '../src/site/registry.ts';
 import { order } from '../src/site/structure.ts';
 import { byLanguage, type Language, languages } from '../src/ui/text/language.ts';
 import { type Page, pageOf } from './labs.ts';
+import { root } from './root.ts';
 
 /** Why the development server does not show a page. */
 export type Notice = 'compiling' | 'failed' | 'releaseOnly';
@@ -16,7 +16,7 @@ interface PageWords {
   labs: Record<LabName, Omit<Page, 'name'>>;
 }
 
-const text = fileURLToPath(new URL('../src/site/text', import.meta.url));
+const text = `${root}/web/src/site/text`;
 
 /** From `NAME.LANGUAGE.json`. */
 function read<Words extends object>(name: string): Record<Language, Words> {

@@ -3,7 +3,7 @@
 // npm runs this after `npm install` in a checkout as well. There it does nothing: whoever works on the lab builds what they need.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
-import { relative } from 'node:path';
+import { isAbsolute, relative } from 'node:path';
 
 const built = 'dist/package';
 
@@ -13,7 +13,10 @@ const added = () => (existsSync(built) ? readdirSync(built) : []).filter((name) 
 /** Whether npm was started in this folder to install what it needs, and not by somebody who installs it elsewhere. */
 function isOwnInstall() {
   const { INIT_CWD = '', npm_command = '', npm_config_global } = process.env;
-  return /^(ci|install)/.test(npm_command) && !npm_config_global && !relative(process.cwd(), INIT_CWD).startsWith('..');
+  const started = relative(process.cwd(), INIT_CWD);
+  // On Windows, the path to another drive stays absolute.
+  const isElsewhere = started.startsWith('..') || isAbsolute(started);
+  return /^(ci|install)/.test(npm_command) && !npm_config_global && !isElsewhere;
 }
 
 /** npm's own clone of a git address. Only there may the package's docs replace the checkout's, which git tracks. */

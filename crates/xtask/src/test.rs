@@ -45,13 +45,13 @@ pub(crate) fn compile_journey() -> Outcome {
     development::MAIN_LAB.build()
 }
 
-/// Runs an end-to-end browser test of the main lab on a development build.
+/// Runs an end-to-end browser test of the main lab on a development build, and the tests of the build scripts.
 pub(crate) fn journey() -> Outcome {
     let Some(chromium) = Chromium::find_or_install() else {
         remarks::add(format!("skipped: the browser journey. {}", playwright::GET_A_BROWSER));
         return Ok(());
     };
-    run(&mut playwright::command(&chromium, "journey")?, READ)
+    run(playwright::command(&chromium, "journey")?.arg("--project=build"), READ)
 }
 
 /// Runs the comparison with systemd, and the slow comparisons with independent reference implementations (judges).
