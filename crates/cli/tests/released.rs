@@ -2,6 +2,7 @@
 
 #![expect(clippy::disallowed_methods, reason = "it runs the program on files")]
 
+use crate::check::PYTHON_COMMAND;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -95,6 +96,7 @@ fn error_code(stderr: &[u8]) -> Option<String> {
 
 /// Runs a command line. If it ends in `FOLDER/*`, runs it on each file there and merges the JSON keys.
 fn observe(program: &str, line: &str) -> Contract {
+    let line = line.replace("--interpreter python3", &format!("--interpreter {PYTHON_COMMAND}"));
     let words: Vec<&str> = line.split_whitespace().collect();
     let run = |words: &[&str], file: Option<PathBuf>| {
         Command::new(program).args(words).args(file).current_dir(folder()).output().unwrap()

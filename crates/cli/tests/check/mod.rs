@@ -20,7 +20,7 @@ use tempfile::TempDir;
 
 const PYTHON: &str = include_str!("reference.py");
 const JAVASCRIPT: &str = include_str!("../../../../tests/code/lifecycle.js");
-const PYTHON_COMMAND: &str = if cfg!(windows) { "python" } else { "python3" };
+pub(crate) const PYTHON_COMMAND: &str = if cfg!(windows) { "python" } else { "python3" };
 const ADAPTER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/check/adapter.py");
 
 /// A learner's working directory.
