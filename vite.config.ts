@@ -15,6 +15,7 @@ import { root } from './web/build/root.ts';
 import { readRules } from './web/build/rules.ts';
 import { sandboxRunner } from './web/build/sandbox.ts';
 import { translations } from './web/build/translations.ts';
+import { tsconfig } from './web/build/tsconfig.ts';
 
 const path = (relative: string) => `${root}/${relative}`;
 
@@ -66,6 +67,7 @@ const target = ['chrome123', 'edge123', 'firefox120', 'safari17.5'];
 const common: UserConfig = {
   root: path('web'),
   base: './',
+  tsconfig,
   clearScreen: false,
   resolve: { alias: { bindings: bindings } },
   define: { FORM: 'undefined' },

@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { build, type Plugin } from 'vite';
 import { target } from './target.ts';
 import { translations } from './translations.ts';
+import { tsconfig } from './tsconfig.ts';
 
 /** The folder of the core's modules, each a `NAME.js` with its `NAME_bg.wasm`. */
 export const bindings = `${target}/bindings`;
@@ -51,6 +52,7 @@ async function carriedWorker(root: string, name: string): Promise<string> {
   const built = await build({
     configFile: false,
     root: `${root}/web`,
+    tsconfig,
     logLevel: 'warn',
     plugins: [prepended, core(root, true), translations],
     resolve: { alias: { bindings: bindings } },

@@ -2,6 +2,7 @@
 import { build, type Plugin, type Rolldown } from 'vite';
 import { pythonManifest } from './python.ts';
 import { translations } from './translations.ts';
+import { tsconfig } from './tsconfig.ts';
 
 const JAVASCRIPT = 'virtual:sandbox-runner';
 const PYTHON = 'virtual:sandbox-interpreter';
@@ -16,6 +17,7 @@ export const sandboxRunner = (root: string): Plugin => ({
     const [{ output }] = (await build({
       configFile: false,
       root,
+      tsconfig,
       logLevel: 'warn',
       plugins: [translations],
       json: { stringify: false },

@@ -1,11 +1,11 @@
-// The build scripts get Windows's paths from Node.js here, so that a mixed separator fails on every platform.
+// The build scripts work with any folder name and separator. Node.js gives them Windows's paths here, so a fault shows on every platform.
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import path from 'node:path';
 import url from 'node:url';
 import { expect, test } from '@playwright/test';
-import { loadConfigFromFile } from 'vite';
+import { loadConfigFromFile, resolveConfig, transformWithOxc } from 'vite';
 import { writeDeclarations } from '../../web/build/package.ts';
 import { root } from '../../web/build/root.ts';
 import { writeSizes } from '../../web/build/sizes.ts';
@@ -35,6 +35,18 @@ test("the site's pages have the IDs that Vite gives them, with forward slashes",
   );
   expect(root).not.toContain('\\');
   expect(loaded?.config.build?.rollupOptions?.input).toContain(`${root}/web/levels.html`);
+});
+
+test('decorators are compiled in a folder with square brackets', async () => {
+  const checkout = test.info().outputPath('[1]');
+  const file = `${checkout}/web/src/element.ts`;
+  mkdirSync(path.dirname(file), { recursive: true });
+  copyFileSync(`${root}/tsconfig.json`, `${checkout}/tsconfig.json`);
+  for (const command of ['serve', 'build'] as const) {
+    const config = await resolveConfig({ configFile: `${root}/vite.config.ts` }, command);
+    const { code } = await transformWithOxc('@customElement class Lab {}', file, {}, undefined, config);
+    expect(code, command).not.toContain('@customElement');
+  }
 });
 
 test("the package has the engine's types, and they import each other", async () => {
