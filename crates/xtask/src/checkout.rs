@@ -34,6 +34,12 @@ mod tests {
     }
 
     #[test]
+    fn the_wasm_test_runner_gets_a_file_name_that_needs_no_escaping() {
+        let name = std::env::var("WASM_BINDGEN_BENCH_RESULT").expect(".cargo/config.toml sets it");
+        assert!(!name.contains(['/', '\\', '\'']), "{name}");
+    }
+
+    #[test]
     fn the_workspace_names_each_crate_without_a_wildcard() {
         let manifest = std::fs::read_to_string(root().join("Cargo.toml")).unwrap();
         let members = manifest.split_once("\nmembers = [").unwrap().1.split_once(']').unwrap().0;
