@@ -7,6 +7,7 @@ const SAMPLE: &[&str] = &["--solutions=1", "--mutants=4", "--checks=2", "--state
 
 /// `DLQ_LAB_JUDGE_ALL=1` selects the full run instead of the sample.
 #[test]
+#[cfg_attr(windows, ignore = "the Python judge stops an endless loop with a Unix signal")]
 fn passes_correct_solutions_and_no_mutant_that_a_judge_rejects() {
     let limits = if std::env::var_os("DLQ_LAB_JUDGE_ALL").is_some() { &[] } else { SAMPLE };
     let run = Project::new()
