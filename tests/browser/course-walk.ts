@@ -97,6 +97,11 @@ export async function walkStop(
       continue;
     }
     expect(++effort.clicks).toBeLessThan(MAX_CLICKS);
+    // After a pass without a mark, the main button stays in the drill, and Next is beside it.
+    if (action === 'new-variant') {
+      await page.locator('.control-bar [data-action=next-page]').click();
+      break;
+    }
     await forward.click();
   }
   expect(answers, 'every answer was asked for').toEqual([]);
