@@ -22,7 +22,7 @@ for (const language of ['en', 'th'] as const) {
       await expectInView(page.locator('dlq-panel').getByText(lab.words.title), lab.message);
       await expectInView(page.getByRole('navigation').first(), lab.picture, lab.outcome, ...redriveGates.map((gate) => lab.gate(gate)));
       for (const action of ACTIONS) {
-        await page.locator(`[data-action=${action}], [data-option=${action}]`).click();
+        await page.locator(`[data-action=${action}], [data-option=${action}]`).locator('visible=true').click();
         await expectStopFits(page);
         const side = page.locator(action === 'next' ? '.exhibit' : 'li[data-gate]');
         await expect(side).toHaveCount(action === 'next' ? 1 : 8);
@@ -38,7 +38,7 @@ for (const language of ['en', 'th'] as const) {
       const shown = page.locator('li[data-gate]:visible');
       const inQuestion = ['', '', '', '2', '', '', '', '', '4', '4', '4'];
       for (const [index, action] of ACTIONS.entries()) {
-        await page.locator(`[data-action=${action}], [data-option=${action}]`).click();
+        await page.locator(`[data-action=${action}], [data-option=${action}]`).locator('visible=true').click();
         await expectStopFits(page);
         await expect(shown).toContainText(inQuestion[index] ? [`${inQuestion[index]}. `] : []);
         await expect(shown).toHaveCount(inQuestion[index] ? 1 : 0);
