@@ -50,7 +50,11 @@ test('on a page of another origin: labs and a check of the module, beside sandbo
   expect(elsewhere.said).toEqual([]);
 });
 
-test('the one file, opened from a disk at a link: its moment, every lab and the lesson', { tag: '@gate' }, async ({ page, elsewhere }) => {
+// No init script may touch localStorage here. That early in a file: page, the access can overtake the navigation's commit,
+// and Chromium then gives the document an empty storage area whose writes it discards.
+const withoutInitStorage = test.extend({ isNew: true });
+
+withoutInitStorage('the one file, opened from a disk at a link: its moment, every lab and the lesson', { tag: '@gate' }, async ({ page, elsewhere }) => {
   const file = pathToFileURL(`${dist}/dlq-lab.html`).href;
   await page.goto(`${file}?lang=th#1.lifecycle.c~s1-2~a~f~n12`);
   await expect(page.locator('li[data-gate=age]')).toContainText(th.facts.age(12, 12));
@@ -81,10 +85,6 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
   expect(overNetwork(elsewhere.asked).filter((url) => !url.startsWith('file:'))).toEqual([]);
   expect(elsewhere.said).toEqual([]);
 });
-
-// No init script may touch localStorage here. That early in a file: page, the access can overtake the navigation's commit,
-// and Chromium then gives the document an empty storage area whose writes it discards.
-const withoutInitStorage = test.extend({ isNew: true });
 
 withoutInitStorage('the course file, opened from disk: every lab, Practice and Teach, without a request', async ({ page, elsewhere }) => {
   test.slow();
