@@ -67,7 +67,7 @@ impl Run {
         for kind in kinds_of(marks) {
             let is_named = named.iter().any(|(_, mistake)| mistake.kind() == Some(kind));
             // After a complaint the run cannot pass, and the page offers to close it.
-            let was_offered = kind == FindingKind::Undecided && self.world.has_complaint();
+            let was_offered = kind == FindingKind::Undecided && self.world.reported_harms().next().is_some();
             if is_named || was_offered {
                 continue;
             }

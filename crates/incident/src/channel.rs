@@ -85,9 +85,12 @@ impl World {
         self.post_at(time, Topic::Complaint { harm, effect, customer, operation_id, amount, others: 0 });
     }
 
-    /// Whether support has posted a complaint.
-    pub(crate) fn has_complaint(&self) -> bool {
-        self.posts.iter().any(|(time, topic)| *time <= self.now && matches!(topic, Topic::Complaint { .. }))
+    /// The harm of each complaint that support has posted so far.
+    pub(crate) fn reported_harms(&self) -> impl Iterator<Item = FindingKind> {
+        self.posts.iter().filter_map(|(time, topic)| match topic {
+            Topic::Complaint { harm, .. } if *time <= self.now => Some(*harm),
+            _ => None,
+        })
     }
 
     /// Posts what is due in this minute.

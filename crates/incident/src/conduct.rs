@@ -1,8 +1,7 @@
 //! What the learner should do differently, whatever the result: wrong remedies, ignored warnings and long delays.
 
 use crate::action::{Action, Step, count};
-use crate::channel::Topic;
-use crate::finding::FindingKind;
+use crate::finding::{FindingKind, REPEATING_FAILURES};
 use crate::remediation::Consumer;
 use crate::run::Run;
 use crate::scenario::{Minute, clock};
@@ -11,10 +10,6 @@ use serde::Serialize;
 
 /// Waiting this long in total is a delay. A few minutes after each canary stay well below it.
 const LONG_DELAY: u32 = 30;
-
-/// The causes for which a redriven message fails, and the next one would too.
-const REPEATING_FAILURES: [FindingKind; 3] =
-    [FindingKind::NotFixed, FindingKind::PartialFix, FindingKind::RateLimit];
 
 /// Something to do differently. It changes neither the result nor the score.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -189,9 +184,7 @@ impl Review<'_> {
 impl World {
     /// Whether support has reported harm from a redrive. Lost work comes from archiving.
     fn has_redrive_complaint(&self) -> bool {
-        self.posts.iter().any(|(time, topic)| {
-            *time <= self.now && matches!(topic, Topic::Complaint { harm, .. } if *harm != FindingKind::Lost)
-        })
+        self.reported_harms().any(|harm| harm != FindingKind::Lost)
     }
 
     /// The currency or language whose bug a redrive has shown, if no fix has covered it.

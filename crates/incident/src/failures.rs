@@ -6,6 +6,7 @@ use crate::finding::FindingKind;
 use crate::group::{GroupKey, Split};
 use crate::remediation::Consumer;
 use crate::scenario::{ROLLBACK_ERROR, clock};
+use crate::world::World;
 use serde::Serialize;
 
 /// An error with which new messages reach the DLQ.
@@ -28,25 +29,29 @@ pub(crate) struct RedriveFailures {
     others: u32,
 }
 
-impl Console<'_> {
-    /// They add up to [`Console::new_failures_per_minute`].
-    pub(crate) fn new_failures(self) -> Vec<NewFailures> {
-        let (world, scenario) = (self.0, &self.0.scenario);
+impl World {
+    /// Empty once the producers have stopped for the night, whatever is still broken.
+    pub(crate) fn new_failures(&self) -> Vec<NewFailures> {
+        let scenario = &self.scenario;
         let errors = scenario.vocabulary().errors;
+        let has_traffic = scenario.messages.last().is_some_and(|last| last.failed_at > self.now);
         let mut failures = Vec::new();
-        if world.new_failures_per_minute() == 0 {
-            return failures;
-        }
-        if world.consumer == Consumer::Broken {
+        if has_traffic && self.consumer == Consumer::Broken {
             let error = errors[scenario.cohorts[0].error];
             failures.push(NewFailures { error, per_minute: scenario.new_failures_per_minute });
         }
-        if world.has_wrong_rollback() {
+        if has_traffic && self.has_wrong_rollback() {
             failures.push(NewFailures { error: errors[ROLLBACK_ERROR], per_minute: 1 });
         }
         failures
     }
 
+    pub(crate) fn new_failures_per_minute(&self) -> u32 {
+        self.new_failures().iter().map(|failures| failures.per_minute).sum()
+    }
+}
+
+impl Console<'_> {
     pub(crate) fn redrive_failures(self, split: Split) -> Option<RedriveFailures> {
         let world = self.0;
         let failure = |message: &usize| world.records[*message].failure;
@@ -64,9 +69,9 @@ impl Console<'_> {
 
     /// When the message at this position of these groups failed in its redrive, if it did.
     pub(crate) fn redrive_failed_at(self, groups: &[GroupKey], position: u32) -> Option<String> {
-        let record = &self.0.records[*self.0.matching(groups).get(position as usize)?];
-        let has_error = record.failure.is_some_and(FindingKind::is_failed_redrive);
-        // The consumer takes a batch in the minute after it is sent.
-        if has_error { Some(clock(record.sent_at? + 1)) } else { None }
+        let world = self.0;
+        let message = *world.matching(groups).get(position as usize)?;
+        let has_error = world.records[message].failure.is_some_and(FindingKind::is_failed_redrive);
+        if has_error { Some(clock(world.attempts(message).last()?.at)) } else { None }
     }
 }

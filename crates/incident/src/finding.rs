@@ -53,6 +53,10 @@ pub enum FindingKind {
     WrongClaim,
 }
 
+/// The causes for which a redriven message fails, and the next one would too.
+pub(crate) const REPEATING_FAILURES: [FindingKind; 3] =
+    [FindingKind::NotFixed, FindingKind::PartialFix, FindingKind::RateLimit];
+
 impl FindingKind {
     pub(crate) fn is_harm(self) -> bool {
         self <= Self::Lost

@@ -1,7 +1,7 @@
 //! The learner's actions that can count against a pass, each with everything that it did.
 
 use crate::action::{Action, Step, count};
-use crate::finding::{FindingCase, FindingKind, Mark, distinct};
+use crate::finding::{FindingCase, FindingKind, Mark, REPEATING_FAILURES, distinct};
 use crate::outcome::Criteria;
 use crate::redrive::CONSOLE_RATE;
 use crate::run::Run;
@@ -58,7 +58,7 @@ impl Mistake {
 impl FindingKind {
     /// Whether a redriven message failed with an error.
     pub(crate) fn is_failed_redrive(self) -> bool {
-        matches!(self, Self::NotFixed | Self::PartialFix | Self::RateLimit)
+        REPEATING_FAILURES.contains(&self)
     }
 
     /// Whether it fails a run only if too little was recovered.

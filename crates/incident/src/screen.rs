@@ -237,7 +237,7 @@ impl Run {
             first_exception_at: console.first_exception_at(),
             first_exception: console.first_exception().map(|(_, error)| error),
             new_failures_per_minute: console.new_failures_per_minute(),
-            new_failures: console.new_failures(),
+            new_failures: world.new_failures(),
             stopped_after: world.stopped_after(),
             deadline: console.deadline(),
             counts: console.counts(),

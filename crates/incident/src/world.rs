@@ -187,13 +187,6 @@ impl World {
         count(self.records.iter().filter(|record| record.place == place).count())
     }
 
-    pub(crate) fn new_failures_per_minute(&self) -> u32 {
-        let has_traffic = self.scenario.messages.last().is_some_and(|last| last.failed_at > self.now);
-        let broken =
-            if self.consumer == Consumer::Broken { self.scenario.new_failures_per_minute } else { 0 };
-        if has_traffic { broken + u32::from(self.has_wrong_rollback()) } else { 0 }
-    }
-
     pub(crate) fn operation(&self, message: usize) -> &Operation {
         &self.operations[self.scenario.messages[message].operation]
     }
