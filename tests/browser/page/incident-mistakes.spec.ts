@@ -73,8 +73,10 @@ for (const [name, link, text] of VERDICTS) {
 test('the replay starts before a guess in a canary, which the debrief names beside the harm', async ({ page, opened }) => {
   await page.setViewportSize(windows.phone);
   await opened(GUESSED_REST);
-  await expect(verdict(page)).toContainText(/At 17:52 you redrove \d+ messages as “no side effect”, and 14 operations were duplicated/);
-  await expect(page.locator('.other-causes li')).toHaveText(/^At 17:51 .* no supporting evidence for .*\.Instead, first look up their IDs/);
+  await expect(verdict(page)).toContainText('At 17:52 you redrove 35 messages as “no side effect”, and 14 operations were duplicated');
+  await expect(page.locator('.other-causes li')).toHaveText(
+    /^At 17:51 you redrove 3 messages .* no supporting evidence for 1 operation \(card\.charge\)\.Instead, first look up their IDs/,
+  );
   await expect(page.locator('.other-causes b')).toBeInViewport({ ratio: 1 });
   expect(await faults(page)).toEqual([]);
   await action(page, 'replay').click();
@@ -87,7 +89,7 @@ test('a failure says what a missing row meant for that group', async ({ page, op
   const evidence = page.locator('.overlooked');
   await opened(GUESSED_REST);
   const bar = page.locator('.scene .time-bar');
-  await expect(bar).toHaveText(/The report missed \d+ calls after (\d\d:\d\d) \(account=main\)\s*Report: account=main, to \1/);
+  await expect(bar).toHaveText(/The report missed 22 calls after 17:22 \(account=main\)\s*Report: account=main, to 17:22/);
   await expect(evidence).toHaveCount(0);
   await opened('2.incident.l~p~a1163~m1163-1~e1163-0~r1163-30-20-1~w~c...missing-row-8374');
   await expect(bar).toHaveText(/The report missed 30 calls to account=fallback\s*Report: account=main, to 17:40/);
@@ -102,7 +104,7 @@ test('a verdict about a canary says how many the whole run harmed', async ({ pag
   await opened('2.incident.l~f~a125~m125-1~e125-0~r125-3-3-1~t~r125-15-20-0~t~c...first-incident-v2-1');
   await expect(page.locator('.verdict')).toHaveText('15 invoices were issued twice');
   await expect(verdict(page)).toContainText(
-    /redrove 3 messages .* [123] operations? \w+ duplicated \(invoice\.create\)\. The whole run had 15 like this\./,
+    'redrove 3 messages as “no side effect”, and 3 operations were duplicated (invoice.create). The whole run had 15 like this.',
   );
 });
 

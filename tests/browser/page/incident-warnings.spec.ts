@@ -110,7 +110,7 @@ test('a pass after a wrong rollback and a long wait lists both, in the note too'
   await expect(page.locator('.verdict + ul li')).toHaveText([/you held a batch in which 3/, /not at fault/, /You waited/]);
   await action(page, 'full-debrief').click();
   await expect(debrief.locator('.conduct li b')).toHaveText([/not at fault\. That sent \d+ healthy message/, /You waited 35 minutes/]);
-  await expect(debrief.locator('pre')).toContainText(/## To do differently\s[^#]*- .*not at fault/);
+  await expect(debrief.locator('pre')).toContainText(/## To do differently\s+- .*you held a batch.*\s+- Instead.*\s+- .*not at fault/);
 });
 
 test('after a wrong rollback, the verdict is about the redrive that did the harm, and the replay starts before both', async ({
@@ -120,7 +120,7 @@ test('after a wrong rollback, the verdict is about the redrive that did the harm
   await opened('2.incident.l~d~u-0~x~w~c..p.first-incident-v2-7');
   const result = page.locator('dlq-panel').getByRole('status');
   await expect(page.locator('.verdict')).toHaveText('8 refunds were paid twice');
-  await expect(result).toContainText(/At 17:46 you redrove \d+ messages without gates, and 8 operations were duplicated \(refund\.pay\)\./);
+  await expect(result).toContainText('At 17:46 you redrove 40 messages without gates, and 8 operations were duplicated (refund.pay).');
   await expect(page.locator('.fates tbody tr').nth(1)).toHaveText(/× 8\s+Done; the reply was lost\s+Redrove, without gates\s+Done twice/);
   await expect(result).not.toContainText(/roll(ed)? ?back/i);
   await forward(page).click();
