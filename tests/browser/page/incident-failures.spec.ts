@@ -120,7 +120,7 @@ test('each error in Deploys has its own rate', async ({ page, opened }) => {
   await opened('2.incident.l~d~u-1~u-0..p.first-incident-v2-1');
   await page.locator('#tab-deploys').click();
   await expect(page.getByRole('tabpanel').locator('p').first()).toHaveText(
-    /First KeyError: 'tax_id' at \d\d:\d\d\. It has stopped\.Another error: UnknownSchemaVersion\. It continues: 1 a minute\./,
+    /First KeyError: 'tax_id' at \d\d:\d\d\. No new failures with it\.Another error: UnknownSchemaVersion\. It continues: 1 a minute\./,
   );
 });
 

@@ -53,7 +53,7 @@ export const words = {
     retried: (count: number) => `Messages that were still retrying, and have now succeeded: ${count}.`,
     firstException: (time: string, error: string) => `First ${error} at ${time}.`,
     otherError: (error: string) => `Another error: ${error}.`,
-    newFailures: (rate: number): string => (rate > 0 ? `It continues: ${rate} a minute.` : 'It has stopped.'),
+    newFailures: (rate: number): string => (rate > 0 ? `It continues: ${rate} a minute.` : 'No new failures with it.'),
     noFailures: 'No new failures.',
     change: (description: string): string => description,
     rollBack: 'Roll back',

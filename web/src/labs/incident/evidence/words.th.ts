@@ -82,7 +82,7 @@ export const words: EvidenceText = {
     retried: (count) => `ส่วน ${count} ข้อความที่ยัง retry อยู่ประมวลผลสำเร็จเองแล้ว`,
     firstException: (time, error) => `${error} ครั้งแรกเมื่อ ${time}`,
     otherError: (error) => `ส่วน error อีกตัว (${error})`,
-    newFailures: (rate) => (rate > 0 ? `ยังเกิดเพิ่มนาทีละ ${rate} ข้อความ` : 'ตอนนี้หยุดแล้ว'),
+    newFailures: (rate) => (rate > 0 ? `ยังเกิดเพิ่มนาทีละ ${rate} ข้อความ` : 'ตอนนี้ไม่เกิดเพิ่ม'),
     noFailures: 'ไม่มีข้อความล้มเหลวเพิ่ม',
     change: (description) => changes[description] ?? description,
     rollBack: 'Rollback',
