@@ -109,3 +109,11 @@ test('groups that only the log tells apart have the same provider and the same t
     expect(pictures[0]).toEqual(pictures[1]);
   }
 });
+
+test('on a laptop, a debrief’s time bar leaves room for three lanes', async ({ page, opened }) => {
+  await page.setViewportSize(windows.laptop);
+  await opened('2.incident.l~p~c..p.missing-row-2');
+  await expect(page.locator('.scene .time-bar')).toBeVisible();
+  await expect(page.locator('.group')).toHaveCount(3);
+  await expect(page.locator('.group').last()).toBeInViewport({ ratio: 0.99 });
+});

@@ -5,11 +5,12 @@ import { repeat } from 'lit/directives/repeat.js';
 import type { Group } from '../../../core/types/incident.ts';
 import { envelope, scatter } from '../../../ui/picture/envelope.ts';
 import { type DrillContext, isFullDrill } from '../context.ts';
+import { shownGap } from '../debrief/report-gap.ts';
 import { groupCheckbox, selectionDecisions, selectionTools } from '../group-actions.ts';
 import { groupSummary, typeName } from '../group-text.ts';
 
-/** More lanes take one row each. */
-const MAX_TALL_LANES = { site: 3, embedded: 2 };
+/** More lanes take one row each. The picture is low in a host page, and above a debrief's time bar. */
+const MAX_TALL_LANES = { site: 3, low: 2 };
 
 const CELL = { width: 40, height: 28 };
 const BELTS = { narrow: { columns: 13, rows: 1 }, tall: { columns: 10, rows: 2 }, thin: { columns: 7, rows: 1 } };
@@ -24,7 +25,7 @@ interface Belt {
 export const hasThinLanes = ({ screen, isNarrow, isEmbedded }: DrillContext): boolean =>
   isNarrow
     ? !screen.debrief && (isFullDrill(screen) || screen.groups.length > MAX_TALL_LANES.site)
-    : screen.groups.length > MAX_TALL_LANES[isEmbedded ? 'embedded' : 'site'];
+    : screen.groups.length > MAX_TALL_LANES[isEmbedded || shownGap(screen) ? 'low' : 'site'];
 
 /** A phone's first screen has no evidence, and so no open lane. */
 export const isOpenLane = ({ key }: Group, { screen, query, view, isNarrow }: DrillContext): boolean =>
