@@ -92,7 +92,7 @@ pub mod internal {
     pub use crate::decide::possible_copy::{is_assumed, may_be_copy, possible_copies};
     pub use crate::evidence::terms::{HOLD_COPIES, NOT_COPIES, ONE_PER_PAYLOAD};
     pub use crate::summary::copies::{
-        blocking_copies, checks_copies, differences, has_per_publish_id, held_sets,
+        BlockingCopies, blocking_copies, checks_copies, differences, has_per_publish_id, held_sets,
     };
 }
 

@@ -73,8 +73,8 @@ impl<'l> History<'l> {
             is_pending: sends.is_pending(),
             is_leftover: sends.is_leftover(subject.policy),
             was_sent_to_other_queue: sends.was_sent_to_other_queue(),
-            was_sent_with_other_body: sends.was_sent_with_other_body(),
-            was_body_sent_under_other_id: sends.was_body_sent_under_other_id(),
+            was_sent_with_other_body: sends.was_sent_with_other_body,
+            was_body_sent_under_other_id: sends.was_body_sent_under_other_id,
             lineage: sends.lineage(),
             ..History::default()
         }

@@ -74,6 +74,13 @@ impl Labels {
     }
 }
 
+/// Whether the messages that have a key all have the same.
+pub(super) fn are_one_key<K: PartialEq>(keys: impl Iterator<Item = Option<K>>) -> bool {
+    let mut present = keys.flatten();
+    let Some(first) = present.next() else { return true };
+    present.all(|key| key == first)
+}
+
 /// The distinct values in order, separated by spaces.
 pub(super) fn sorted_words(mut values: Vec<String>) -> String {
     values.sort_unstable();

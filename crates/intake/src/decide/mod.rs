@@ -55,6 +55,7 @@ pub(crate) mod results;
 pub(crate) mod fingerprint;
 pub(crate) mod copies;
 pub(crate) mod siblings;
+mod relations;
 mod grouping;
 pub(crate) mod intern;
 pub(crate) mod suggestion;

@@ -3,7 +3,7 @@
 use crate::decide::fingerprint::Fingerprint;
 use crate::decide::grouping::{by_consumer, short_hash};
 use crate::decide::identity::{compared_id, is_beside_content, is_compared, is_per_publish};
-use crate::decide::labels::{Labels, MAX_LABELS};
+use crate::decide::labels::{Labels, MAX_LABELS, are_one_key};
 use crate::decide::likeness::Likeness;
 use crate::decide::older::variants::{Variant, are_one_variant};
 use crate::evidence::path::Fields;
@@ -165,16 +165,9 @@ fn by_labels<'a>(mut equal: Vec<&'a Publish>) -> Vec<Vec<&'a Publish>> {
     let mut sets: Vec<_> = sets.iter().map(|it| it.concat()).collect();
     // If some have more keys than others, the fullest stays the original, because it stands for all those keys.
     if let [only] = &mut sets[..]
-        && has_one_key(only)
+        && are_one_key(only.iter().map(|it| it.key()))
     {
         only.sort_by_index(|it| it.row);
     }
     sets
-}
-
-/// Whether those that have a key all have the same.
-fn has_one_key(set: &[&Publish]) -> bool {
-    let mut keys = set.iter().filter_map(|it| it.key());
-    let first = keys.next();
-    keys.all(|key| Some(key) == first)
 }

@@ -1,17 +1,17 @@
 //! The single pass of an analysis: decides on each message, and keeps its row and the totals.
 
 use crate::analyze::refused;
-use crate::decide::copies::Copies;
 use crate::decide::evaluate::evaluate;
 use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::BatchEvidence;
 use crate::decide::intern::Interner;
 use crate::decide::older::variants::held_part;
-use crate::decide::possible_copy::{Assumed, Relation};
+use crate::decide::possible_copy::Assumed;
 use crate::decide::publishes::{EqualPayloads, Publishes};
 use crate::decide::question::GateState;
+use crate::decide::relations::Relations;
 use crate::decide::row::Profile;
-use crate::decide::siblings::{BatchContext, compare};
+use crate::decide::siblings::BatchContext;
 use crate::decide::subject::{Purpose, Subject};
 use crate::decide::suggestion::CandidateStats;
 use crate::error::{Error, ErrorKind};
@@ -22,10 +22,9 @@ use crate::evidence::scope::Scope;
 use crate::evidence::unmatched;
 use crate::summary::grouping::{Grouper, Grouping};
 use crate::{
-    Broken, Broker, ExportSummary, JoinSummary, Message, Notice, Place, ReadErrorCode, Reason, Row, Source,
+    Broken, Broker, ExportSummary, JoinSummary, Message, Notice, Place, ReadErrorCode, Row, Source,
     Unreadable, WarningCode,
 };
-use lifecycle::Gate;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -103,43 +102,6 @@ impl Results {
             }
         }
         pass.finish(results, sources)
-    }
-
-    /// Applies to each row what the other rows say about it.
-    fn compare_rows(&mut self, has_effect_rules: bool, profiles: &mut Interner<Profile>) {
-        let fingerprints: Vec<_> = self.rows.iter().map(|row| &row.fingerprint).collect();
-        let relate = |copies: &Copies| {
-            (compare(&fingerprints, copies), evidence_of_copies(&self.rows, copies, has_effect_rules))
-        };
-        let mut copies = Copies::find(&fingerprints);
-        let without_terms = if self.held_sets.is_empty() { None } else { Some(relate(&copies)) };
-        copies.add_held_sets(&self.held_sets, &fingerprints);
-        let (contexts, side_effects) = relate(&copies);
-
-        let mut in_other_queue = vec![false; self.rows.len()];
-        for at in copies.at_several_consumers {
-            in_other_queue[at] = true;
-        }
-        let is_doubtful = |set: &Vec<usize>| side_effects[set[0]] == Some(Reason::CopyEffectUnknown);
-        self.doubtful_sets =
-            copies.at_one_consumer.into_iter().chain(copies.by_terms).filter(is_doubtful).collect();
-
-        let has_unmatched_input = !self.unconfirmed.is_empty();
-        for (at, row) in self.rows.iter_mut().enumerate() {
-            let mut assumed = row.profile.assumed;
-            if let Some((plain_contexts, plain_side_effects)) = &without_terms {
-                assumed = assumed.with_change(
-                    Relation { sibling: plain_contexts[at].sibling, side_effect: plain_side_effects[at] },
-                    Relation { sibling: contexts[at].sibling, side_effect: side_effects[at] },
-                );
-            }
-            let batch = BatchEvidence {
-                copies: side_effects[at],
-                in_other_queue: in_other_queue[at],
-                has_unmatched_input,
-            };
-            row.set_context(contexts[at], batch, assumed, profiles);
-        }
     }
 
     /// The message of the row at `index`, and the text of its export.
@@ -334,7 +296,13 @@ impl<'a> Pass<'a> {
         } else {
             identical
         };
-        results.compare_rows(rules.has_effect_rules(), &mut self.profiles);
+        let relations =
+            Relations::find(&results.rows, &fingerprints, &results.held_sets, rules.has_effect_rules());
+        let has_unmatched_input = !results.unconfirmed.is_empty();
+        for (at, row) in results.rows.iter_mut().enumerate() {
+            relations.apply(at, row, has_unmatched_input, &mut self.profiles);
+        }
+        results.doubtful_sets = relations.doubtful_sets;
         Ok(results)
     }
 }
@@ -343,31 +311,4 @@ impl<'a> Pass<'a> {
 fn id_argument(message: &Message) -> Option<String> {
     message.call_outcome?;
     body_paths(message).into_iter().find(|path| path.ends_with("_id") || path.ends_with("Id"))
-}
-
-/// For each row, the worst evidence of a side effect among its operation's copies, since any copy may have caused it.
-fn evidence_of_copies(rows: &[Row], copies: &Copies, has_effect_rules: bool) -> Vec<Option<Reason>> {
-    let own = |row: &Row| match row.reason(Gate::KnownEffect)? {
-        Reason::EffectHappened | Reason::PartlyDone => Some(Reason::CopyTookEffect),
-        Reason::EffectNotKnown
-        | Reason::MayHaveRun
-        | Reason::RedrivePending
-        | Reason::ConflictingRows
-        | Reason::ConflictingRules => Some(Reason::CopyEffectUnknown),
-        // Without effect rules, the statement about the first copy covers the whole operation.
-        Reason::EffectUnknown | Reason::NoResult => has_effect_rules.then_some(Reason::CopyEffectUnknown),
-        _ => None,
-    };
-    let mut evidence: Vec<_> = rows.iter().map(own).collect();
-    let mut shared = vec![None; rows.len()];
-    if evidence.iter().any(Option::is_some) {
-        for group in copies.at_one_consumer.iter().chain(copies.by_terms.iter().filter(|it| it.len() > 1)) {
-            let worst =
-                group.iter().filter_map(|at| evidence[*at]).max_by_key(|it| *it == Reason::CopyTookEffect);
-            for &at in group {
-                (evidence[at], shared[at]) = (worst, worst);
-            }
-        }
-    }
-    shared
 }

@@ -38,6 +38,10 @@ pub(super) struct Sends<'l, 'm> {
     of_operation: Vec<&'l Attempt>,
     /// The attempts that count for the message: those of its operation to its source queue, and the two sends above.
     counted: Vec<&'l Attempt>,
+    /// Was its operation sent to its queue with another body, or as another kind of message?
+    pub(super) was_sent_with_other_body: bool,
+    /// Were exactly its bytes sent to its queue under another operation ID, while its own operation was not sent?
+    pub(super) was_body_sent_under_other_id: bool,
 }
 
 impl<'l, 'm> Sends<'l, 'm> {
@@ -53,7 +57,7 @@ impl<'l, 'm> Sends<'l, 'm> {
         let operations = operation_id.into_iter().chain(linked.clone().map(|it| it.operation.as_str()));
         let of_operation: Vec<_> = operations.flat_map(|operation| ledger.of(operation)).collect();
         let counted = of_operation.iter().copied().filter(|it| queue.counts(it)).chain(linked).collect();
-        Sends {
+        let mut sends = Sends {
             ledger,
             message,
             operation_id,
@@ -64,7 +68,13 @@ impl<'l, 'm> Sends<'l, 'm> {
             sent_as,
             of_operation,
             counted,
-        }
+            was_sent_with_other_body: false,
+            was_body_sent_under_other_id: false,
+        };
+        // Several questions need these two answers.
+        sends.was_sent_with_other_body = sends.has_send_with_other_body();
+        sends.was_body_sent_under_other_id = sends.has_body_under_other_id();
+        sends
     }
 
     /// The counted attempts that sent something, or may have.
@@ -112,8 +122,7 @@ impl<'l, 'm> Sends<'l, 'm> {
         Some(Lineage { operation: &source.operation, first_sent_at })
     }
 
-    /// Was its operation sent to its queue with another body, or as another kind of message?
-    pub(super) fn was_sent_with_other_body(&self) -> bool {
+    fn has_send_with_other_body(&self) -> bool {
         // A job's retries rewrite its body.
         if send_of_retried_job(self.ledger, self.message).is_some() {
             return false;
@@ -139,7 +148,7 @@ impl<'l, 'm> Sends<'l, 'm> {
     /// Is it a leftover: was its operation redriven, with no sign that this message failed after the latest send?
     pub(super) fn is_leftover(&self, policy: &Policy) -> bool {
         // That is a conflict instead.
-        if self.was_sent_with_other_body() {
+        if self.was_sent_with_other_body {
             return false;
         }
         if self.sent_as.is_some() {
@@ -155,8 +164,7 @@ impl<'l, 'm> Sends<'l, 'm> {
         self.entry().is_some_and(|entry| predates_last_redrive(self.message, policy, entry))
     }
 
-    /// Were exactly its bytes sent to its queue under another operation ID, while its own operation was not sent?
-    pub(super) fn was_body_sent_under_other_id(&self) -> bool {
+    fn has_body_under_other_id(&self) -> bool {
         if self.operation_id.is_none() || self.was_operation_sent() {
             return false;
         }
@@ -172,7 +180,7 @@ impl<'l, 'm> Sends<'l, 'm> {
         if !self.was_operation_sent() {
             return true;
         }
-        !self.is_message_that_we_sent() && self.was_sent_with_other_body()
+        !self.is_message_that_we_sent() && self.was_sent_with_other_body
     }
 
     /// Does an earlier send have its content, and labels that agree? Returns the first.

@@ -2,37 +2,60 @@
 
 use crate::decide::identity::{is_per_publish, operation_of};
 use crate::evidence::leaves;
-use crate::{Analysis, EqualPayloads, Reason, Sibling, Verdict};
+use crate::sort::SortByIndex as _;
+use crate::{Analysis, EqualPayloads, Notice, Reason, Row, Sibling, Verdict};
 use lifecycle::{Gate, REDRIVE_GATES};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How many sets, and how many messages of each, a notice lists.
 const MAX_LISTED: usize = 5;
 
-/// The code and subject of the notices about the sets that are held, and about the others.
-pub(crate) fn notices(analysis: &Analysis<'_>) -> impl Iterator<Item = (&'static str, String)> {
-    let (results, terms) = (&analysis.results, &analysis.settings.rules.blanket);
-    let held: BTreeSet<_> = results.held_sets.iter().flat_map(|it| &it.rows).collect();
-    let open = results.equal_payloads.iter().filter(|it| !it.rows.iter().all(|row| held.contains(row)));
+/// A notice about the sets that the terms hold, and one about the sets that nobody has answered for.
+pub(crate) fn notices(analysis: &Analysis<'_>) -> Vec<Notice> {
+    let has_hold_copies = analysis.settings.rules.blanket.hold_copies_except.is_some();
+    let mut notices = Vec::new();
+
+    let held: Vec<_> = analysis.results.held_sets.iter().collect();
+    if !held.is_empty() {
+        let code = if has_hold_copies { "hold_copies" } else { "one_per_payload" };
+        notices.push(Notice { code, subject: describe_sets(&held, analysis) });
+    }
     // With `hold-copies`, every set was answered.
-    let (code, open) = match terms.hold_copies_except {
-        Some(_) => ("hold_copies", Vec::new()),
-        None => ("one_per_payload", open.collect()),
-    };
-    let lists = [(code, results.held_sets.iter().collect()), ("equal_payloads", open)];
-    lists.map(|(code, sets)| (code, describe(&sets, analysis))).into_iter().filter(|it| !it.1.is_empty())
+    if !has_hold_copies {
+        let unanswered = sets_with_a_row_not_held(analysis);
+        if !unanswered.is_empty() {
+            notices.push(Notice { code: "equal_payloads", subject: describe_sets(&unanswered, analysis) });
+        }
+    }
+    notices
+}
+
+fn sets_with_a_row_not_held<'a>(analysis: &'a Analysis<'_>) -> Vec<&'a EqualPayloads> {
+    let results = &analysis.results;
+    let held_rows: BTreeSet<_> = results.held_sets.iter().flat_map(|set| &set.rows).collect();
+    results.equal_payloads.iter().filter(|set| set.rows.iter().any(|row| !held_rows.contains(row))).collect()
 }
 
 /// The first sets by message number, such as `#1 = #25, #7 = ledger`.
-fn describe(sets: &[&EqualPayloads], analysis: &Analysis<'_>) -> String {
-    let more = |count: usize| (count > MAX_LISTED).then(|| "…".to_owned());
-    let number = |row: &usize| format!("#{}", analysis.rows()[*row].place().number);
-    let set = |set: &&EqualPayloads| {
-        let numbers = set.rows.iter().take(MAX_LISTED).map(number);
-        let ledger = set.redriven.as_ref().map(|_| "ledger".to_owned());
-        numbers.chain(more(set.rows.len())).chain(ledger).collect::<Vec<_>>().join(" = ")
-    };
-    sets.iter().take(MAX_LISTED).map(set).chain(more(sets.len())).collect::<Vec<_>>().join(", ")
+fn describe_sets(sets: &[&EqualPayloads], analysis: &Analysis<'_>) -> String {
+    first_few(sets, |set| describe_set(set, analysis)).join(", ")
+}
+
+fn describe_set(set: &EqualPayloads, analysis: &Analysis<'_>) -> String {
+    let mut members = first_few(&set.rows, |row| format!("#{}", analysis.rows()[*row].place().number));
+    if set.redriven.is_some() {
+        members.push("ledger".to_owned());
+    }
+    members.join(" = ")
+}
+
+/// The text of the first items, and an ellipsis if there are more.
+fn first_few<T>(items: &[T], text: impl Fn(&T) -> String) -> Vec<String> {
+    let mut listed: Vec<_> = items.iter().take(MAX_LISTED).map(text).collect();
+    if items.len() > MAX_LISTED {
+        listed.push("…".to_owned());
+    }
+    listed
 }
 
 /// The sets whose copies the terms hold.
@@ -52,37 +75,70 @@ pub fn has_per_publish_id(analysis: &Analysis<'_>, index: usize) -> bool {
     })
 }
 
-/// The path and both values of each body field, and then each header, in which two rows differ. A missing value is empty.
-pub fn differences(analysis: &Analysis<'_>, pair: [usize; 2]) -> Vec<(String, [String; 2])> {
-    let values = |index| {
-        let (message, text) = analysis.reread(index)?;
-        let mut values = leaves::of_metadata(text.get(message.place.range()?)?).values;
-        values.extend(leaves::of_body(&message).unwrap_or_default().values);
-        Some(values)
-    };
-    let [a, b] = pair.map(|index| values(index).unwrap_or_default());
-    let paths = a.keys().chain(b.keys()).filter(|path| a.get(*path) != b.get(*path));
-    let paths: BTreeSet<_> = paths.map(|path| (!path.starts_with("body"), path)).collect();
-    let both = |path| [&a, &b].map(|it| it.get(path).cloned().unwrap_or_default());
-    paths.into_iter().map(|(_, path)| (path.clone(), both(path))).collect()
+/// A field in which two messages differ. A missing value is empty.
+pub struct FieldDifference {
+    pub path: String,
+    pub first: String,
+    pub second: String,
 }
 
-/// The indexes of the originals that only their copies hold, and of those copies whose side effect nobody has stated.
-pub fn blocking_copies(analysis: &Analysis<'_>) -> [BTreeSet<usize>; 2] {
-    let (rows, mut originals, mut copies) = (analysis.rows(), BTreeSet::new(), BTreeSet::new());
-    let is_blocked = |at: &&usize| {
-        let mut gates = REDRIVE_GATES.into_iter().zip(rows[**at].profile.gates);
-        rows[**at].reason(Gate::KnownEffect) == Some(Reason::CopyEffectUnknown)
-            && gates.all(|(gate, it)| gate == Gate::KnownEffect || it.passes == Some(true) || it.is_open())
-    };
-    let is_unstated = |at: &&usize| {
-        rows[**at].context.sibling == Sibling::SecondCopy && rows[**at].profile.effect.is_none()
-    };
-    for set in &analysis.results.doubtful_sets {
-        if let Some(original) = set.iter().find(is_blocked) {
-            originals.insert(*original);
-            copies.extend(set.iter().filter(is_unstated));
+/// Each body field, and then each header, in which the rows at these indexes differ.
+pub fn differences(analysis: &Analysis<'_>, first: usize, second: usize) -> Vec<FieldDifference> {
+    let first = values_by_path(analysis, first).unwrap_or_default();
+    let second = values_by_path(analysis, second).unwrap_or_default();
+    let mut differences = Vec::new();
+    for path in first.keys().chain(second.keys()).collect::<BTreeSet<_>>() {
+        if first.get(path) != second.get(path) {
+            differences.push(FieldDifference {
+                path: path.clone(),
+                first: first.get(path).cloned().unwrap_or_default(),
+                second: second.get(path).cloned().unwrap_or_default(),
+            });
         }
     }
-    [originals, copies]
+    differences.sort_by_index(|it| !it.path.starts_with("body"));
+    differences
+}
+
+fn values_by_path(analysis: &Analysis<'_>, index: usize) -> Option<BTreeMap<String, String>> {
+    let (message, text) = analysis.reread(index)?;
+    let mut values = leaves::of_metadata(text.get(message.place.range()?)?).values;
+    values.extend(leaves::of_body(&message).unwrap_or_default().values);
+    Some(values)
+}
+
+/// The originals that wait for an answer about their copies, and those copies, by row index.
+#[derive(Default)]
+pub struct BlockingCopies {
+    /// The messages that nothing holds but a copy's unknown side effect.
+    pub originals: BTreeSet<usize>,
+    /// Their copies whose side effect nobody has stated.
+    pub copies: BTreeSet<usize>,
+}
+
+/// Finds the held copies that must be asked about before their originals can be sent.
+pub fn blocking_copies(analysis: &Analysis<'_>) -> BlockingCopies {
+    let rows = analysis.rows();
+    let mut blocking = BlockingCopies::default();
+    for set in &analysis.results.doubtful_sets {
+        if let Some(original) = set.iter().find(|at| is_held_only_by_a_copy(&rows[**at])) {
+            blocking.originals.insert(*original);
+            blocking.copies.extend(set.iter().filter(|at| is_copy_without_stated_effect(&rows[**at])));
+        }
+    }
+    blocking
+}
+
+/// Whether a copy's side effect is unknown, and every other gate passes or only waits for an answer.
+fn is_held_only_by_a_copy(row: &Row) -> bool {
+    if row.reason(Gate::KnownEffect) != Some(Reason::CopyEffectUnknown) {
+        return false;
+    }
+    let gates = REDRIVE_GATES.into_iter().zip(row.profile.gates);
+    let mut others = gates.filter(|(gate, _)| *gate != Gate::KnownEffect);
+    others.all(|(_, state)| state.passes == Some(true) || state.is_open())
+}
+
+fn is_copy_without_stated_effect(row: &Row) -> bool {
+    row.context.sibling == Sibling::SecondCopy && row.profile.effect.is_none()
 }

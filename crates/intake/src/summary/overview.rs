@@ -194,17 +194,17 @@ impl Analysis<'_> {
         let joins = results.joins.iter();
         let replaced_id = self.policy().operation.iter().filter(|path| is_deduplication_id(path));
         let failure_id = self.policy().operation.iter().filter(|path| results.is_failure_attribute(path));
-        let others = (paths.into_iter().map(|path| ("unknown_path", path.to_owned())))
-            .chain(replaced_id.map(|path| ("deduplication_id", path.clone())))
-            .chain(failure_id.map(|path| ("failure_attribute", path.clone())))
+        let notice = |code, subject: &str| Notice { code, subject: subject.to_owned() };
+        let others = (paths.into_iter().map(|path| notice("unknown_path", path)))
+            .chain(replaced_id.map(|path| notice("deduplication_id", path)))
+            .chain(failure_id.map(|path| notice("failure_attribute", path)))
             .chain(super::copies::notices(self))
-            .chain(rules.map(|(rule, _)| ("unmatched_rule", rule.selector.to_string())))
+            .chain(rules.map(|(rule, _)| notice("unmatched_rule", &rule.selector.to_string())))
             .chain(
-                joins.clone().filter(|it| it.matched_rows == 0).map(|it| ("unmatched_join", it.file.clone())),
+                joins.clone().filter(|it| it.matched_rows == 0).map(|it| notice("unmatched_join", &it.file)),
             )
-            .chain(joins.filter(|it| it.conflicts > 0).map(|it| ("conflicting_rows", it.file.clone())))
-            .filter(|(_, subject)| results.unconfirmed.iter().all(|it| it.subject != *subject))
-            .map(|(code, subject)| Notice { code, subject });
+            .chain(joins.filter(|it| it.conflicts > 0).map(|it| notice("conflicting_rows", &it.file)))
+            .filter(|other| results.unconfirmed.iter().all(|it| it.subject != other.subject));
         results.unconfirmed.iter().chain(&self.settings.notices).cloned().chain(others).collect()
     }
 

@@ -1,9 +1,8 @@
 //! The triage report as CSV: one row per message, then one per unreadable record.
 
-use super::holds::why;
+use super::holds::{Phrasing, why};
 use super::{Report, decision, id};
 use crate::CsvWriter;
-use intake::internal::is_assumed;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
@@ -31,8 +30,8 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
     let mut translated = BTreeMap::new();
     for row in report.rows() {
         let (gate, reason) = row.stopped().unzip();
-        let may_be_copy = reason.is_some_and(|it| is_assumed(row, it));
-        let [decision, gate, why] = &*translated.entry((reason, may_be_copy)).or_insert_with(|| {
+        let phrasing = reason.map(|it| Phrasing::of(row, it));
+        let [decision, gate, why] = &*translated.entry((reason, phrasing)).or_insert_with(|| {
             [
                 decision(gate),
                 gate.map(|gate| report.lookup("gate", gate)).unwrap_or_default(),

@@ -5,14 +5,37 @@ use crate::Language;
 use intake::internal::{is_assumed, possible_copies};
 use intake::{Cause, Outcome, Reason, Row};
 
-/// Why a row passes or fails a gate.
-pub fn why(row: &Row, reason: Reason, language: Language) -> &'static str {
-    reason_sentence(reason, is_assumed(row, reason), language)
+/// Which catalog section has the sentence for a reason.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Phrasing {
+    /// The reason's own sentence.
+    Plain,
+    /// The reason holds only if the message is a copy, which nobody has established.
+    PossibleCopy,
 }
 
-pub(super) fn reason_sentence(reason: Reason, is_assumed: bool, language: Language) -> &'static str {
-    let kind = if is_assumed { "possible_copy" } else { "why" };
-    super::sentence(kind, reason.id(), language).unwrap_or(reason.id())
+impl Phrasing {
+    /// The phrasing of one of a row's reasons.
+    pub fn of(row: &Row, reason: Reason) -> Self {
+        if is_assumed(row, reason) { Phrasing::PossibleCopy } else { Phrasing::Plain }
+    }
+
+    /// The name of the section.
+    pub fn section(self) -> &'static str {
+        match self {
+            Phrasing::Plain => "why",
+            Phrasing::PossibleCopy => "possible_copy",
+        }
+    }
+
+    pub(super) fn sentence(self, reason: Reason, language: Language) -> &'static str {
+        super::sentence(self.section(), reason.id(), language).unwrap_or(reason.id())
+    }
+}
+
+/// Why a row passes or fails a gate.
+pub fn why(row: &Row, reason: Reason, language: Language) -> &'static str {
+    Phrasing::of(row, reason).sentence(reason, language)
 }
 
 /// The label of the messages that have `cause` among these outcomes.

@@ -1,11 +1,10 @@
 //! The incident note on several messages, in Markdown: the groups, what was stated, and the held messages by cause.
 
-use super::holds::cause_label;
+use super::holds::{Phrasing, cause_label};
 use super::note::{quote, timestamp, write_list};
 use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, describe_selector, tool_calls};
 use crate::markdown;
-use intake::internal::may_be_copy;
 use intake::{Cause, Overview, Reason, Row};
 use lifecycle::Gate;
 use std::collections::{BTreeMap, BTreeSet};
@@ -153,7 +152,7 @@ fn write_held(report: &Report<'_>, overview: &Overview, output: &mut dyn Write) 
             let (_, rows) = causes
                 .entry(row.cause())
                 .or_default()
-                .entry((reason, may_be_copy(row)))
+                .entry((reason, Phrasing::of(row, reason)))
                 .or_insert((gate, Vec::new()));
             rows.push(row);
         }
@@ -165,9 +164,9 @@ fn write_held(report: &Report<'_>, overview: &Overview, output: &mut dyn Write) 
         let count = reasons.values().map(|(_, rows)| rows.len()).sum();
         let label = cause_label(cause, &overview.outcomes, report.options.language);
         writeln!(output, "\n### {label}: {}", report.count(count))?;
-        for ((reason, may_be_copy), (gate, rows)) in reasons {
+        for ((reason, phrasing), (gate, rows)) in reasons {
             let names: Vec<String> = rows.into_iter().map(|row| name(report, row)).collect();
-            writeln!(output, "\n{}\n\n{}", report.explain((gate, reason), may_be_copy), names.join(", "))?;
+            writeln!(output, "\n{}\n\n{}", report.explain((gate, reason), phrasing), names.join(", "))?;
         }
     }
     Ok(())

@@ -19,7 +19,7 @@ pub use command::{Unavailable, body, command};
 /// For the CLI and the page. It is not released.
 #[doc(hidden)]
 pub mod internal {
-    pub use super::holds::{cause_label, why};
+    pub use super::holds::{Phrasing, cause_label, why};
 }
 
 use crate::redaction::secret_label;
@@ -155,7 +155,7 @@ pub fn describe_body(message: &Message, options: &Options, max: usize) -> Option
 
 /// The gate that holds a message, and why.
 pub fn explain(analysis: &Analysis<'_>, hold: (Gate, Reason), options: &Options) -> String {
-    Report { analysis, options }.explain(hold, false)
+    Report { analysis, options }.explain(hold, holds::Phrasing::Plain)
 }
 
 /// When the broker deletes the first held message, and which FIFO message groups held messages block.

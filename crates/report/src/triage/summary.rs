@@ -1,6 +1,6 @@
 //! The phrases and tallies that the terminal report and the incident note share.
 
-use super::holds::{cause_label, reason_sentence};
+use super::holds::{Phrasing, cause_label};
 use super::{Report, ledger_summary};
 use intake::{Cause, MessageGroup, Outcome, Overview, Reason, Row};
 use lifecycle::{Gate, REDRIVE_GATES};
@@ -129,15 +129,15 @@ impl Report<'_> {
         (total > 0).then(|| format!("{total} ({})", causes.collect::<Vec<_>>().join(", ")))
     }
 
-    /// The gate that holds a message, and why. `may_be_copy` says that only a term holds it as a copy.
-    pub(super) fn explain(&self, (gate, reason): (Gate, Reason), may_be_copy: bool) -> String {
+    /// The gate that holds a message, and why.
+    pub(super) fn explain(&self, (gate, reason): (Gate, Reason), phrasing: Phrasing) -> String {
         let number = REDRIVE_GATES.iter().take_while(|it| **it != gate).count() + 1;
         self.format(
             "summary.gate",
             &[
                 ("number", &number),
                 ("gate", &self.lookup("gate", gate)),
-                ("why", &reason_sentence(reason, may_be_copy, self.options.language)),
+                ("why", &phrasing.sentence(reason, self.options.language)),
             ],
         )
     }

@@ -1,9 +1,10 @@
 //! The triage report for a terminal: what is in the export, why messages are held, and what to answer next.
 
+use super::holds::Phrasing;
 use super::summary::MAX_GROUPS;
 use super::{Report, differences, questions, tool_calls};
 use crate::{Color, Table};
-use intake::internal::{may_be_copy, possible_copies};
+use intake::internal::possible_copies;
 use intake::{Cause, MessageGroup, Overview};
 use std::io::{self, Write};
 use std::iter;
@@ -114,10 +115,10 @@ fn decisions(report: &Report<'_>) -> Vec<String> {
         let id = id.unwrap_or_else(|| "–".to_owned());
         match row.deciding() {
             None => cells.extend([options.paint(Color::Green, "REDRIVE"), id]),
-            Some(hold) => cells.extend([
+            Some((gate, reason)) => cells.extend([
                 options.paint(Color::Yellow, "HOLD"),
                 id,
-                report.explain(hold, may_be_copy(row)),
+                report.explain((gate, reason), Phrasing::of(row, reason)),
             ]),
         }
         table.row(cells);
@@ -136,14 +137,14 @@ fn causes(report: &Report<'_>, overview: &Overview) -> Vec<String> {
             table.row([
                 certain.to_string(),
                 report.lookup("cause", outcome.cause),
-                report.explain(hold, false),
+                report.explain(hold, Phrasing::Plain),
             ]);
         }
         if possible > 0 {
             table.row([
                 possible.to_string(),
                 report.lookup("possible_copy", "label"),
-                report.explain(hold, true),
+                report.explain(hold, Phrasing::PossibleCopy),
             ]);
         }
     }

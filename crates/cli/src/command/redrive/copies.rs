@@ -145,12 +145,12 @@ impl Incident<'_> {
                 self.say("copies.kind", &[("kind", &options.display(line))])?;
             }
         }
-        let fields = second.map(|it| differences(analysis, [first, it])).unwrap_or_default();
-        for (path, values) in fields.iter().take(MAX_DIFFERENCES) {
-            let [a, b] = values
-                .each_ref()
-                .map(|it| options.display_field(path, if it.is_empty() { &none } else { it }));
-            self.say("copies.differs", &[("path", &options.display(path)), ("first", &a), ("second", &b)])?;
+        let fields = second.map(|it| differences(analysis, first, it)).unwrap_or_default();
+        for field in fields.iter().take(MAX_DIFFERENCES) {
+            let [a, b] = [&field.first, &field.second]
+                .map(|it| options.display_field(&field.path, if it.is_empty() { &none } else { it }));
+            let path = options.display(&field.path);
+            self.say("copies.differs", &[("path", &path), ("first", &a), ("second", &b)])?;
         }
         if fields.len() > MAX_DIFFERENCES {
             self.say("copies.more", &[("count", &(fields.len() - MAX_DIFFERENCES))])?;

@@ -18,6 +18,8 @@ struct GroupQuestion {
     applies: fn(&Row) -> bool,
     /// The term's values for yes, no and "I don't know". Without them, the answer is the value.
     values: Option<[Option<&'static str>; 3]>,
+    /// The questions about messages that may have copies say in each choice what it does.
+    wording: Wording,
 }
 
 const STATEMENT: Option<[Option<&str>; 3]> = Some([Some("yes"), Some("no"), None]);
@@ -25,40 +27,46 @@ const STATEMENT: Option<[Option<&str>; 3]> = Some([Some("yes"), Some("no"), None
 /// Whether a body that the ledger has under another ID is a different operation. Yes states its own redrive count.
 pub(super) const SAME_BODY: &str = "same-body";
 
-/// The questions about messages that may have copies say in each choice what it does.
-fn wording(term: &str) -> Wording {
-    match term {
-        "idempotent-consumer" | "independent-queues" | SAME_BODY => Wording::SendIfYes,
-        _ => Wording::Plain,
-    }
-}
-
 const QUESTIONS: [GroupQuestion; 7] = [
-    GroupQuestion { term: "idempotent-consumer", applies: lacks_operation, values: STATEMENT },
+    GroupQuestion {
+        term: "idempotent-consumer",
+        applies: lacks_operation,
+        values: STATEMENT,
+        wording: Wording::SendIfYes,
+    },
     GroupQuestion {
         term: "independent-queues",
         applies: |row| !is_settled(row) && row.reason(Gate::Identity) == Some(Reason::IndependenceUnknown),
         values: STATEMENT,
+        wording: Wording::SendIfYes,
     },
     GroupQuestion {
         term: SAME_BODY,
         applies: |row| !is_settled(row) && row.reason(Gate::RedriveBudget) == Some(Reason::LedgerSameBody),
         values: Some([Some("0"), None, None]),
+        wording: Wording::SendIfYes,
     },
-    GroupQuestion { term: "created", applies: lacks_creation, values: None },
+    GroupQuestion { term: "created", applies: lacks_creation, values: None, wording: Wording::Plain },
     GroupQuestion {
         term: "redrives",
         applies: |row| {
             !is_settled(row) && row.reason(Gate::RedriveBudget) == Some(Reason::LedgerBelowTheEvidence)
         },
         values: None,
+        wording: Wording::Plain,
     },
     GroupQuestion {
         term: "effect",
         applies: |row| waits_for(row, Question::Effect),
         values: Some([Some("happened"), Some("none"), Some("unknown")]),
+        wording: Wording::Plain,
     },
-    GroupQuestion { term: "fixed", applies: |row| waits_for(row, Question::Fix), values: STATEMENT },
+    GroupQuestion {
+        term: "fixed",
+        applies: |row| waits_for(row, Question::Fix),
+        values: STATEMENT,
+        wording: Wording::Plain,
+    },
 ];
 
 pub(super) fn lacks_operation(row: &Row) -> bool {
@@ -102,7 +110,7 @@ impl Incident<'_> {
             return self.say("no_selector", &[]);
         };
         let (mut differences, mut keys) = (None, Vec::new());
-        for GroupQuestion { term, applies, values } in QUESTIONS {
+        for GroupQuestion { term, applies, values, wording } in QUESTIONS {
             let row = |at: &usize| &triage.analysis.rows()[*at];
             let is_asked = |at: &&usize| applies(row(at)) || term == "effect" && copies.contains(at);
             let rows: Vec<_> = part.members.iter().filter(is_asked).map(row).collect();
@@ -130,9 +138,7 @@ impl Incident<'_> {
                 (saved, Some([yes, no, unknown])) => {
                     let answer = match saved.as_deref().and_then(Answer::parse) {
                         Some(answer) => answer,
-                        None => {
-                            self.ask_or_split(&question, wording(term), triage, part, differences, &keys)?
-                        }
+                        None => self.ask_or_split(&question, wording, triage, part, differences, &keys)?,
                     };
                     self.remember(&key, answer.id())?;
                     match answer {

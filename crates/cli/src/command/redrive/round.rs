@@ -12,7 +12,7 @@ use super::terminal::{BACK, REPLAY, wrap};
 use super::triage::Triage;
 use crate::command::context::Source;
 use crate::command::{Error, Status};
-use intake::internal::blocking_copies;
+use intake::internal::{BlockingCopies, blocking_copies};
 use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::json;
@@ -151,7 +151,7 @@ impl Incident<'_> {
             });
         }
         // A held copy got no question, but it may have caused the side effect. Its original's other questions wait for that.
-        let [originals, copies] = blocking_copies(&triage.analysis);
+        let BlockingCopies { originals, copies } = blocking_copies(&triage.analysis);
         for (asked, covered) in
             [(&copies, &copies), (&originals, &BTreeSet::new())].into_iter().filter(|_| !copies.is_empty())
         {

@@ -5,9 +5,9 @@ use super::{COMMAND, Incident};
 use crate::command::Error;
 use crate::command::context::Source;
 use crate::command::triage::{diagnostic, read_evidence};
-use intake::internal::is_assumed;
 use intake::{Analysis, Ledger, Options, Question, Reason, Row, Selector, Standing};
 use lifecycle::Gate;
+use report::triage::internal::Phrasing;
 use report::triage::sentence;
 use std::collections::BTreeMap;
 
@@ -99,8 +99,7 @@ impl Incident<'_> {
         let mut counts: BTreeMap<(&str, &str), usize> = BTreeMap::new();
         for row in rows {
             let Some(reason) = hold_reason(row) else { continue };
-            let kind = if is_assumed(row, reason) { "possible_copy" } else { "why" };
-            *counts.entry((reason.id(), kind)).or_default() += 1;
+            *counts.entry((reason.id(), Phrasing::of(row, reason).section())).or_default() += 1;
         }
         counts
             .iter()

@@ -80,7 +80,7 @@ fn is_searched_for_copies(subject: &Subject<'_>, sends: &Sends<'_, '_>) -> bool 
     if !subject.is_compared() || !sends.may_be_unrecognized_copy() {
         return false;
     }
-    if sends.was_body_sent_under_other_id() {
+    if sends.was_body_sent_under_other_id {
         return subject.is_identified_by_key() || can_id_differ(subject);
     }
     true

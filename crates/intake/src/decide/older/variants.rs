@@ -4,6 +4,7 @@
 //! a message that it released, nor release one that was held as a conflict.
 
 use crate::decide::grouping::short_hash;
+use crate::decide::labels::are_one_key;
 use crate::decide::publishes::EqualPayloads;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,9 +26,7 @@ impl Variant {
 /// Whether these have one trace context, and those with a key have the same. Only then can a term end their conflict.
 pub(crate) fn are_one_variant(variants: &[Variant]) -> bool {
     let has_one_trace = variants.iter().all(|it| it.trace == variants[0].trace);
-    let mut keys = variants.iter().filter_map(|it| it.key);
-    let first_key = keys.next();
-    has_one_trace && keys.all(|key| Some(key) == first_key)
+    has_one_trace && are_one_key(variants.iter().map(|it| it.key))
 }
 
 /// The part of a set that `hold-copies` holds; `None` if that has no copy. `is_named` says whether `not-copies` names a row.

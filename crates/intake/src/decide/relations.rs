@@ -1,0 +1,111 @@
+//! What the other messages of an export say about each one, once all are read.
+
+use crate::decide::copies::Copies;
+use crate::decide::fingerprint::Fingerprint;
+use crate::decide::identity::BatchEvidence;
+use crate::decide::intern::Interner;
+use crate::decide::possible_copy::Relation;
+use crate::decide::publishes::EqualPayloads;
+use crate::decide::row::Profile;
+use crate::decide::siblings::{BatchContext, compare};
+use crate::{Reason, Row};
+use lifecycle::Gate;
+
+/// The result of comparing an export's rows with each other.
+pub(super) struct Relations {
+    with_terms: ByRow,
+    /// `None` if the terms hold no copies, so that it would be the same.
+    without_terms: Option<ByRow>,
+    /// For each row, whether its operation also failed in another source queue.
+    in_other_queue: Vec<bool>,
+    /// The sets of copies in which a side effect is unknown.
+    pub(super) doubtful_sets: Vec<Vec<usize>>,
+}
+
+/// What each row's copies say about it.
+struct ByRow {
+    contexts: Vec<BatchContext>,
+    side_effects: Vec<Option<Reason>>,
+}
+
+impl ByRow {
+    fn relation(&self, at: usize) -> Relation {
+        Relation { sibling: self.contexts[at].sibling, side_effect: self.side_effects[at] }
+    }
+}
+
+impl Relations {
+    /// `fingerprints` has that of each row. `held_sets` are the sets whose copies the terms hold.
+    pub(super) fn find(
+        rows: &[Row],
+        fingerprints: &[&Fingerprint],
+        held_sets: &[EqualPayloads],
+        has_effect_rules: bool,
+    ) -> Self {
+        let by_row = |copies: &Copies| ByRow {
+            contexts: compare(fingerprints, copies),
+            side_effects: evidence_of_copies(rows, copies, has_effect_rules),
+        };
+        let mut copies = Copies::find(fingerprints);
+        let without_terms = if held_sets.is_empty() { None } else { Some(by_row(&copies)) };
+        copies.add_held_sets(held_sets, fingerprints);
+        let with_terms = by_row(&copies);
+
+        let mut in_other_queue = vec![false; rows.len()];
+        for at in copies.at_several_consumers {
+            in_other_queue[at] = true;
+        }
+        let is_doubtful =
+            |set: &Vec<usize>| with_terms.side_effects[set[0]] == Some(Reason::CopyEffectUnknown);
+        let doubtful_sets =
+            copies.at_one_consumer.into_iter().chain(copies.by_terms).filter(is_doubtful).collect();
+        Relations { with_terms, without_terms, in_other_queue, doubtful_sets }
+    }
+
+    /// Applies to the row with the index `at` what the other rows say about it.
+    pub(super) fn apply(
+        &self,
+        at: usize,
+        row: &mut Row,
+        has_unmatched_input: bool,
+        profiles: &mut Interner<Profile>,
+    ) {
+        let mut assumed = row.profile.assumed;
+        if let Some(without_terms) = &self.without_terms {
+            assumed = assumed.with_change(without_terms.relation(at), self.with_terms.relation(at));
+        }
+        let batch = BatchEvidence {
+            copies: self.with_terms.side_effects[at],
+            in_other_queue: self.in_other_queue[at],
+            has_unmatched_input,
+        };
+        row.set_context(self.with_terms.contexts[at], batch, assumed, profiles);
+    }
+}
+
+/// For each row, the worst evidence of a side effect among its operation's copies, since any copy may have caused it.
+fn evidence_of_copies(rows: &[Row], copies: &Copies, has_effect_rules: bool) -> Vec<Option<Reason>> {
+    let own = |row: &Row| match row.reason(Gate::KnownEffect)? {
+        Reason::EffectHappened | Reason::PartlyDone => Some(Reason::CopyTookEffect),
+        Reason::EffectNotKnown
+        | Reason::MayHaveRun
+        | Reason::RedrivePending
+        | Reason::ConflictingRows
+        | Reason::ConflictingRules => Some(Reason::CopyEffectUnknown),
+        // Without effect rules, the statement about the first copy covers the whole operation.
+        Reason::EffectUnknown | Reason::NoResult => has_effect_rules.then_some(Reason::CopyEffectUnknown),
+        _ => None,
+    };
+    let mut evidence: Vec<_> = rows.iter().map(own).collect();
+    let mut shared = vec![None; rows.len()];
+    if evidence.iter().any(Option::is_some) {
+        for group in copies.at_one_consumer.iter().chain(copies.by_terms.iter().filter(|it| it.len() > 1)) {
+            let worst =
+                group.iter().filter_map(|at| evidence[*at]).max_by_key(|it| *it == Reason::CopyTookEffect);
+            for &at in group {
+                (evidence[at], shared[at]) = (worst, worst);
+            }
+        }
+    }
+    shared
+}
