@@ -87,13 +87,15 @@ pub use summary::tool_call::{CallOutcome, ToolCall};
 /// For the CLI and the reports. It is not released.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::decide::field_role::FieldRole;
     pub use crate::decide::labels::Labels;
     pub use crate::decide::likeness::Likeness;
     pub use crate::decide::possible_copy::{is_assumed, may_be_copy, possible_copies};
     pub use crate::evidence::terms::{HOLD_COPIES, NOT_COPIES, ONE_PER_PAYLOAD};
     pub use crate::summary::copies::{
-        BlockingCopies, blocking_copies, checks_copies, differences, has_per_publish_id, held_sets,
+        BlockingCopies, attributes, blocking_copies, checks_copies, has_per_publish_id, held_sets,
     };
+    pub use crate::summary::set_differences::{SetField, differences};
 }
 
 /// The deprecated name of [`RedriveSign`]: an indication of an earlier redrive.

@@ -8,7 +8,7 @@ from .plan import Entry, Planned
 
 
 def may_be_copy(entry: Entry, outcome: str | None) -> bool:
-    """Whether only a term may hold the entry: in triage, or in a run that gave it this outcome."""
+    """Whether the entry may be a separate operation: according to triage, or to a run that gave it this outcome."""
     is_compared = isinstance(entry, Planned) and (entry.one_per_payload or entry.hold_copies)
     return entry.may_be_copy or (is_compared and outcome == "duplicate")
 

@@ -3,6 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "it runs the program on files")]
 
 mod agent_runs;
+mod attributes;
 mod copies;
 mod differences;
 mod holds;

@@ -8,6 +8,7 @@ use crate::sort::SortByIndex as _;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The messages that share an operation, by their indexes.
+#[derive(Default)]
 pub(crate) struct Copies {
     /// Each set of two or more messages that are one operation at one consumer.
     pub(crate) at_one_consumer: Vec<Vec<usize>>,
@@ -28,7 +29,31 @@ impl Copies {
             at_one_consumer.extend(by_consumer(same_id, messages).into_iter().filter(|it| it.len() > 1));
         }
         at_one_consumer.extend(identical_jobs(messages));
-        Copies { at_one_consumer, at_several_consumers, by_terms: Vec::new(), left_to_terms: BTreeSet::new() }
+        Copies { at_one_consumer, at_several_consumers, ..Copies::default() }
+    }
+
+    /// The copies that are certain: the messages of a set with equal bodies must also have equal attributes.
+    ///
+    /// `None` if all have. `split` returns the parts of a set that have two or more such messages.
+    pub(crate) fn with_equal_attributes(
+        &self,
+        messages: &[&Fingerprint],
+        split: &dyn Fn(&[usize]) -> Vec<Vec<usize>>,
+    ) -> Option<Self> {
+        let mut at_one_consumer = Vec::new();
+        for set in &self.at_one_consumer {
+            // Each job has headers of its own.
+            let is_of_jobs = messages[set[0]].is_job_id;
+            if is_of_jobs || bodies_differ(set, messages) {
+                at_one_consumer.push(set.clone());
+            } else {
+                at_one_consumer.extend(split(set));
+            }
+        }
+        if at_one_consumer == self.at_one_consumer {
+            return None;
+        }
+        Some(Copies { at_one_consumer, ..Copies::default() })
     }
 
     /// Adds the sets that the terms say are one operation each.

@@ -89,7 +89,7 @@ pub(super) fn sorted_words(mut values: Vec<String>) -> String {
 }
 
 /// The lines of [`Labels::kind`]. A type in the body has none, because it is part of the content.
-fn kind(message: &Message) -> String {
+pub(super) fn kind(message: &Message) -> String {
     let mut lines = Vec::new();
     if let Some(topic) = part(message, Part::Topic) {
         lines.push(format!("topic={topic}"));

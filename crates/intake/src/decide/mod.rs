@@ -25,6 +25,7 @@
 //! | The ledger lacks its ID, but has a similar one | `ledger_similar_id` | `Ledger::has_similar` |
 //! | Its operation was sent to another queue, or also failed there | `independence_unknown`, until the queues are stated to be independent | `BatchEvidence::holds` |
 //! | Another message from its queue has its ID and body, or is an identical job | The original is sent; the others are `second_copy` | `siblings::mark_shared_operations` |
+//! | It has that ID and body, but other attributes | The same, and reports say that it may be a copy | `Copies::with_equal_attributes` |
 //! | Another message from its queue has its ID, and another body | All are `two_bodies`, unless a term holds them as copies and they have one trace context and key | `siblings::mark_shared_operations` |
 //! | It may be a copy of another message from its queue | `second_copy` with `hold-copies`; otherwise sent, with a warning | `Publishes::sets` |
 //! | A copy in the export had its side effect, or may have | `copy_took_effect` or `copy_effect_unknown` | `Sibling::fails` |
@@ -49,6 +50,8 @@ pub(crate) mod likeness;
 pub(crate) mod labels;
 pub(crate) mod publishes;
 pub(crate) mod possible_copy;
+pub(crate) mod attributes;
+pub(crate) mod field_role;
 
 // The messages of an export.
 pub(crate) mod results;

@@ -1,12 +1,12 @@
-//! Which holds rest only on the term `hold-copies` or `one-per-payload`.
+//! Which holds rest only on the term `hold-copies` or `one-per-payload`, or on a message with other attributes.
 //!
-//! An operator sets those terms also when they do not know. Such a message may be a real payment, so no report may call it a
-//! duplicate, although its cause and reason have a duplicate's codes.
+//! An operator sets those terms also when they do not know, and an attribute can tell a refund from its capture. Such a message
+//! may be a real payment, so no report may call it a duplicate, although its cause and reason have a duplicate's codes.
 
 use crate::decide::siblings::Sibling;
 use crate::{Outcome, Reason, Row};
 
-/// What is true of a message only because a term pairs it with another.
+/// What is true of a message only because it is paired with another that may be a separate operation.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(crate) struct Assumed {
     /// It is a copy of a send in the ledger.
@@ -26,11 +26,11 @@ pub(crate) struct Relation {
 }
 
 impl Assumed {
-    /// Records what the terms change about a message's relation.
-    pub(crate) fn with_change(self, without_terms: Relation, with_terms: Relation) -> Self {
+    /// Records how the relation that is applied differs from the one that is certain.
+    pub(crate) fn with_change(self, certain: Relation, applied: Relation) -> Self {
         Assumed {
-            second_copy: with_terms.sibling != without_terms.sibling,
-            side_effect: with_terms.side_effect != without_terms.side_effect,
+            second_copy: applied.sibling != certain.sibling,
+            side_effect: applied.side_effect != certain.side_effect,
             ..self
         }
     }

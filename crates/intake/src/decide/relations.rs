@@ -1,5 +1,6 @@
 //! What the other messages of an export say about each one, once all are read.
 
+use crate::decide::attributes;
 use crate::decide::copies::Copies;
 use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::BatchEvidence;
@@ -8,14 +9,14 @@ use crate::decide::possible_copy::Relation;
 use crate::decide::publishes::EqualPayloads;
 use crate::decide::row::Profile;
 use crate::decide::siblings::{BatchContext, compare};
-use crate::{Reason, Row};
+use crate::{Message, Reason, Row};
 use lifecycle::Gate;
 
 /// The result of comparing an export's rows with each other.
 pub(super) struct Relations {
-    with_terms: ByRow,
-    /// `None` if the terms hold no copies, so that it would be the same.
-    without_terms: Option<ByRow>,
+    applied: ByRow,
+    /// The same without the terms about copies, and without pairing messages whose attributes differ. `None` if that is equal.
+    certain: Option<ByRow>,
     /// For each row, whether its operation also failed in another source queue.
     in_other_queue: Vec<bool>,
     /// The sets of copies in which a side effect is unknown.
@@ -36,30 +37,35 @@ impl ByRow {
 
 impl Relations {
     /// `fingerprints` has that of each row. `held_sets` are the sets whose copies the terms hold.
-    pub(super) fn find(
+    pub(super) fn find<'e>(
         rows: &[Row],
         fingerprints: &[&Fingerprint],
         held_sets: &[EqualPayloads],
         has_effect_rules: bool,
+        reread: &dyn Fn(usize) -> Option<(Message, &'e str)>,
     ) -> Self {
         let by_row = |copies: &Copies| ByRow {
             contexts: compare(fingerprints, copies),
             side_effects: evidence_of_copies(rows, copies, has_effect_rules),
         };
         let mut copies = Copies::find(fingerprints);
-        let without_terms = if held_sets.is_empty() { None } else { Some(by_row(&copies)) };
+        let certain = match copies.with_equal_attributes(fingerprints, &|set| attributes::split(set, reread))
+        {
+            Some(fewer) => Some(by_row(&fewer)),
+            None if held_sets.is_empty() => None,
+            None => Some(by_row(&copies)),
+        };
         copies.add_held_sets(held_sets, fingerprints);
-        let with_terms = by_row(&copies);
+        let applied = by_row(&copies);
 
         let mut in_other_queue = vec![false; rows.len()];
         for at in copies.at_several_consumers {
             in_other_queue[at] = true;
         }
-        let is_doubtful =
-            |set: &Vec<usize>| with_terms.side_effects[set[0]] == Some(Reason::CopyEffectUnknown);
+        let is_doubtful = |set: &Vec<usize>| applied.side_effects[set[0]] == Some(Reason::CopyEffectUnknown);
         let doubtful_sets =
             copies.at_one_consumer.into_iter().chain(copies.by_terms).filter(is_doubtful).collect();
-        Relations { with_terms, without_terms, in_other_queue, doubtful_sets }
+        Relations { applied, certain, in_other_queue, doubtful_sets }
     }
 
     /// Applies to the row with the index `at` what the other rows say about it.
@@ -71,15 +77,15 @@ impl Relations {
         profiles: &mut Interner<Profile>,
     ) {
         let mut assumed = row.profile.assumed;
-        if let Some(without_terms) = &self.without_terms {
-            assumed = assumed.with_change(without_terms.relation(at), self.with_terms.relation(at));
+        if let Some(certain) = &self.certain {
+            assumed = assumed.with_change(certain.relation(at), self.applied.relation(at));
         }
         let batch = BatchEvidence {
-            copies: self.with_terms.side_effects[at],
+            copies: self.applied.side_effects[at],
             in_other_queue: self.in_other_queue[at],
             has_unmatched_input,
         };
-        row.set_context(self.with_terms.contexts[at], batch, assumed, profiles);
+        row.set_context(self.applied.contexts[at], batch, assumed, profiles);
     }
 }
 

@@ -296,8 +296,14 @@ impl<'a> Pass<'a> {
         } else {
             identical
         };
-        let relations =
-            Relations::find(&results.rows, &fingerprints, &results.held_sets, rules.has_effect_rules());
+        let reread = |row| results.reread(row, sources, self.settings);
+        let relations = Relations::find(
+            &results.rows,
+            &fingerprints,
+            &results.held_sets,
+            rules.has_effect_rules(),
+            &reread,
+        );
         let has_unmatched_input = !results.unconfirmed.is_empty();
         for (at, row) in results.rows.iter_mut().enumerate() {
             relations.apply(at, row, has_unmatched_input, &mut self.profiles);

@@ -139,12 +139,12 @@ impl Join {
     /// The fields of the export whose values this file has, those with the most such values first.
     #[doc(hidden)]
     pub fn matching_paths(&self, analysis: &crate::Analysis<'_>) -> Vec<String> {
-        use crate::evidence::leaves::{of_body, of_metadata};
+        use crate::evidence::leaves::{beside_body, of_body};
         let cells = self.rows.iter().flat_map(|row| row.cells.iter().chain([&row.id]));
         let cells: BTreeSet<&str> = cells.map(AsRef::as_ref).filter(|it: &&str| !it.is_empty()).collect();
         let mut found = BTreeMap::<String, BTreeSet<&str>>::new();
         for (message, export) in (0..analysis.rows().len()).filter_map(|at| analysis.reread(at)) {
-            let metadata = of_metadata(analysis.settings.fields(&message, export).record_text());
+            let metadata = beside_body(&message, message.text_in(export));
             for (path, value) in of_body(&message).into_iter().chain([metadata]).flat_map(|it| it.values) {
                 if let Some(cell) = cells.get(value.as_str()) {
                     found.entry(path).or_default().insert(cell);

@@ -1,6 +1,7 @@
-//! Lists the scalars in a message's body, headers and attributes, each with the path that selects it.
+//! Lists the scalars in a message's body, headers, attributes and envelope, each with the path that selects it.
 
 use crate::Message;
+use crate::read::envelope::Envelope;
 use crate::read::json::{Node, Object};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,6 +19,15 @@ pub(crate) const NOT_JSON: &str = "(not JSON)";
 /// The prefixes of the delivery headers that the broker or the redrive script writes.
 const DELIVERY_HEADERS: [&str; 6] =
     ["x-death", "x-first-death-", "x-last-death-", "x-delivery-count", "x-acquired-count", "x-dlq-lab-"];
+
+/// The path of an envelope that the reader has taken the body out of.
+pub(crate) const ENVELOPE_ROOT: &str = "Body";
+
+/// The path of the attributes in such an envelope from SNS.
+pub(crate) const SNS_ATTRIBUTES: &str = "Body.MessageAttributes";
+
+/// The fields of an SNS notification that say nothing about its message.
+const SNS_CONSTANTS: [&str; 2] = ["Type", "SignatureVersion"];
 
 #[derive(Default)]
 pub(crate) struct Leaves {
@@ -40,7 +50,7 @@ impl Leaves {
                 return self.add(value, path, depth);
             }
             for (name, member) in object.members() {
-                if path.starts_with("body") || !DELIVERY_HEADERS.iter().any(|it| name.starts_with(it)) {
+                if path.starts_with("body") || !is_delivery_header(name) {
                     self.add(member, &member_path(path, name), depth + 1);
                 }
             }
@@ -76,9 +86,16 @@ fn attribute_value<'a>(object: &Object<'a>) -> Option<Node<'a>> {
     object.get("StringValue").or_else(|| object.get("stringValue")).filter(|_| is_attribute)
 }
 
-fn member_path(path: &str, name: &str) -> String {
+pub(crate) fn is_delivery_header(name: &str) -> bool {
+    DELIVERY_HEADERS.iter().any(|it| name.starts_with(it))
+}
+
+/// The path of an object's member. The exported record itself has the empty path.
+pub(crate) fn member_path(path: &str, name: &str) -> String {
     if name.is_empty() || name.contains(['.', '[']) {
         format!("{path}['{name}']")
+    } else if path.is_empty() {
+        name.to_owned()
     } else {
         format!("{path}.{name}")
     }
@@ -105,9 +122,9 @@ pub(crate) fn is_metadata(name: &str) -> bool {
         && ["header", "attributes", "properties"].iter().any(|it| lowercase.contains(it))
 }
 
-/// The scalars in the headers, attributes and properties. `record` is the message's exported text.
-pub(crate) fn of_metadata(record: &str) -> Leaves {
-    let mut leaves = Leaves::default();
+/// The scalars in the headers, attributes and properties, and in the envelope. `record` is the message's exported text.
+pub(crate) fn beside_body(message: &Message, record: &str) -> Leaves {
+    let mut leaves = of_envelope(message).unwrap_or_default();
     for (name, node) in Object::of(record, "").iter().flat_map(Object::members) {
         let has_system_attributes = node.object("").is_some_and(|it| it.has("SentTimestamp"));
         if is_metadata(name) && !has_system_attributes {
@@ -115,4 +132,21 @@ pub(crate) fn of_metadata(record: &str) -> Leaves {
         }
     }
     leaves
+}
+
+/// The scalars that the producer put in a JSON envelope, if the reader has taken the body out of one.
+fn of_envelope(message: &Message) -> Option<Leaves> {
+    let envelope = Object::of(message.envelope.as_ref()?.text()?, "")?;
+    let (known, body_path) = (Envelope::of(&envelope), &message.body()?.path);
+    let mut leaves = Leaves::default();
+    for (name, node) in envelope.members() {
+        let path = member_path(ENVELOPE_ROOT, name);
+        let is_added = known.is_some_and(|it| it.adds(name)) || SNS_CONSTANTS.contains(&name);
+        if !is_added && path != *body_path {
+            leaves.add(node, &path, 0);
+        }
+    }
+    // Each attribute has a `Type` beside its `Value`.
+    leaves.values.retain(|path, _| !path.starts_with(SNS_ATTRIBUTES) || path.contains(".Value"));
+    Some(leaves)
 }

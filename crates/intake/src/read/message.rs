@@ -256,6 +256,11 @@ impl Message {
         }
     }
 
+    /// The message as it was exported. `export` is the text that it was read from.
+    pub(crate) fn text_in<'a>(&self, export: &'a str) -> &'a str {
+        self.place.range().and_then(|range| export.get(range)).unwrap_or_default()
+    }
+
     /// The body, when there is one.
     pub fn body(&self) -> Option<&Body> {
         match &self.body {

@@ -1,8 +1,7 @@
 //! What the reports and the guided redrive say about the copies that an analysis found.
 
+use crate::decide::attributes;
 use crate::decide::identity::{is_per_publish, operation_of};
-use crate::evidence::leaves;
-use crate::sort::SortByIndex as _;
 use crate::{Analysis, EqualPayloads, Notice, Reason, Row, Sibling, Verdict};
 use lifecycle::{Gate, REDRIVE_GATES};
 use std::collections::{BTreeMap, BTreeSet};
@@ -75,36 +74,10 @@ pub fn has_per_publish_id(analysis: &Analysis<'_>, index: usize) -> bool {
     })
 }
 
-/// A field in which two messages differ. A missing value is empty.
-pub struct FieldDifference {
-    pub path: String,
-    pub first: String,
-    pub second: String,
-}
-
-/// Each body field, and then each header, in which the rows at these indexes differ.
-pub fn differences(analysis: &Analysis<'_>, first: usize, second: usize) -> Vec<FieldDifference> {
-    let first = values_by_path(analysis, first).unwrap_or_default();
-    let second = values_by_path(analysis, second).unwrap_or_default();
-    let mut differences = Vec::new();
-    for path in first.keys().chain(second.keys()).collect::<BTreeSet<_>>() {
-        if first.get(path) != second.get(path) {
-            differences.push(FieldDifference {
-                path: path.clone(),
-                first: first.get(path).cloned().unwrap_or_default(),
-                second: second.get(path).cloned().unwrap_or_default(),
-            });
-        }
-    }
-    differences.sort_by_index(|it| !it.path.starts_with("body"));
-    differences
-}
-
-fn values_by_path(analysis: &Analysis<'_>, index: usize) -> Option<BTreeMap<String, String>> {
-    let (message, text) = analysis.reread(index)?;
-    let mut values = leaves::of_metadata(text.get(message.place.range()?)?).values;
-    values.extend(leaves::of_body(&message).unwrap_or_default().values);
-    Some(values)
+/// The producer's headers and attributes in the row at `index`, by path.
+pub fn attributes(analysis: &Analysis<'_>, index: usize) -> BTreeMap<String, String> {
+    let Some((message, export)) = analysis.reread(index) else { return BTreeMap::new() };
+    attributes::of(&message, export).values
 }
 
 /// The originals that wait for an answer about their copies, and those copies, by row index.

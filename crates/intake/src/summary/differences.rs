@@ -116,7 +116,8 @@ impl Analysis<'_> {
                     count(&path.text, &value);
                 }
             }
-            let (metadata, body) = (leaves::of_metadata(fields.record_text()), leaves::of_body(&message));
+            let (metadata, body) =
+                (leaves::beside_body(&message, fields.record_text()), leaves::of_body(&message));
             count(BODY_SHAPE, &body.as_ref().map_or_else(|| leaves::NOT_JSON.to_owned(), Leaves::shape));
             // Skip the message ID and creation time, which normally differ between messages.
             let broker_fields = [

@@ -2,6 +2,7 @@
 
 pub(crate) mod batch;
 pub(crate) mod copies;
+pub(crate) mod set_differences;
 pub(crate) mod differences;
 pub(crate) mod excerpt;
 pub(crate) mod grouping;

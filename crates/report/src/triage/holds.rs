@@ -1,4 +1,4 @@
-//! The words for why messages are held. A message that only a term holds as a copy is never called a duplicate.
+//! The words for why messages are held. A message that may be a separate operation is never called a duplicate.
 
 use super::MESSAGES;
 use crate::Language;

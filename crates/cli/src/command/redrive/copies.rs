@@ -6,17 +6,10 @@ use super::operation::has_conflict;
 use super::terminal::{Answer, Wording, YES_NO_UNKNOWN};
 use super::triage::Triage;
 use crate::command::Error;
-use intake::internal::{HOLD_COPIES, Likeness, NOT_COPIES, ONE_PER_PAYLOAD, differences, held_sets};
+use intake::internal::{HOLD_COPIES, Likeness, NOT_COPIES, ONE_PER_PAYLOAD, held_sets};
 use intake::{EqualPayloads, Reason, Row, Selector};
-use jiff::Timestamp;
 use lifecycle::Gate;
 use std::collections::BTreeSet;
-
-/// How many characters of a body are shown. An EventBridge event has about 300 before its `detail`.
-const MAX_SHOWN: usize = 1_000;
-
-/// How many fields are shown in which a pair differs.
-const MAX_DIFFERENCES: usize = 8;
 
 /// The name of the answer about one set. That about several has the name that earlier releases saved.
 const ONE_SET: &str = "one-operation";
@@ -117,7 +110,7 @@ impl Incident<'_> {
             (ONE_PER_PAYLOAD, self.text("copies.question", &[]))
         };
         // No would also release the copies that an earlier round held, so one of those is the example.
-        self.show_pair(sets.iter().find(|it| it.redriven.is_some()).unwrap_or(&sets[0]), triage)?;
+        self.show_set(sets.iter().find(|it| it.redriven.is_some()).unwrap_or(&sets[0]), triage)?;
         let key = key(name, sets, triage);
         let choices: Vec<_> =
             YES_NO_UNKNOWN.iter().copied().chain((sets.len() > 1).then_some(Answer::Each)).collect();
@@ -129,40 +122,6 @@ impl Incident<'_> {
             None => self.choose_worded_or_go_back(&question, &choices, wording)?,
         };
         self.remember(&key, answer.id()).map(|()| answer)
-    }
-
-    fn show_pair(&self, set: &EqualPayloads, triage: &Triage<'_>) -> Result<(), Error> {
-        let (analysis, options) = (&triage.analysis, &self.context.options);
-        let (rows, first) = (analysis.rows(), set.rows[0]);
-        let identity = |at: usize| (rows[at].operation(), rows[at].sha256());
-        let second = set.rows.iter().copied().find(|at| identity(*at) != identity(first));
-        let none = self.text("values.none", &[]);
-        for at in [first].into_iter().chain(second) {
-            self.show_sample(triage, at, MAX_SHOWN)?;
-            self.say("copies.id", &[("id", &options.display(rows[at].operation().unwrap_or(&none)))])?;
-            let likeness = analysis.message(at).and_then(|it| Likeness::of(&it.message));
-            for line in likeness.iter().flat_map(|it| it.labels.kind.lines()) {
-                self.say("copies.kind", &[("kind", &options.display(line))])?;
-            }
-        }
-        let fields = second.map(|it| differences(analysis, first, it)).unwrap_or_default();
-        for field in fields.iter().take(MAX_DIFFERENCES) {
-            let [a, b] = [&field.first, &field.second]
-                .map(|it| options.display_field(&field.path, if it.is_empty() { &none } else { it }));
-            let path = options.display(&field.path);
-            self.say("copies.differs", &[("path", &path), ("first", &a), ("second", &b)])?;
-        }
-        if fields.len() > MAX_DIFFERENCES {
-            self.say("copies.more", &[("count", &(fields.len() - MAX_DIFFERENCES))])?;
-        }
-        if let Some((id, at)) = &set.redriven {
-            let time = Timestamp::from_second(at / 1_000_000).unwrap_or_default();
-            self.say("copies.redriven", &[("id", &options.display(id)), ("time", &time)])?;
-        }
-        if set.rows.iter().any(|at| has_conflict(&rows[*at])) {
-            self.say("copies.conflict", &[])?;
-        }
-        Ok(())
     }
 }
 

@@ -1,5 +1,6 @@
 //! The folder of one incident, and the state from which an interrupted run resumes.
 
+use super::round::EXPORT_NAME;
 use super::step::Step;
 use crate::command::{Context, Error};
 use report::triage::plan::{PLAN_NAME, SCRIPT_NAME};
@@ -239,6 +240,11 @@ impl<'a> Folder<'a> {
     /// The path of the current round's folder.
     pub(super) fn plan(&self) -> String {
         self.round_path(self.progress.round)
+    }
+
+    /// The path of the current round's export.
+    pub(super) fn export_path(&self) -> String {
+        self.file(&Self::in_round(self.progress.round, EXPORT_NAME))
     }
 
     /// The path that each round's plan has, or would have.

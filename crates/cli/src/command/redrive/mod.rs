@@ -16,6 +16,7 @@ mod operation;
 mod part;
 mod pass;
 mod copies;
+mod copy_set;
 mod resolve;
 mod returns;
 mod round;

@@ -43,7 +43,7 @@ impl Incident<'_> {
         let is_resumed = self.folder.state.groups.is_some();
         let mut steps = Vec::new();
         if !is_resumed {
-            let export = self.context.read_file(&format!("{}/{EXPORT_NAME}", self.folder.plan()))?;
+            let export = self.context.read_file(&self.folder.export_path())?;
             steps = self.interview(&export)?;
         }
         if self.folder.state.is_manual {
@@ -94,7 +94,7 @@ impl Incident<'_> {
             .create_dir_all(&folder)
             .map_err(|error| Error::io("cannot_write", &folder, &error))?;
         self.script.forget_lines();
-        let command = ["export".to_owned(), format!("--output={folder}/{EXPORT_NAME}")];
+        let command = ["export".to_owned(), format!("--output={}", self.folder.export_path())];
         let output = self.script.run_with(
             &command,
             0,

@@ -15,7 +15,7 @@
 //! | `fifo_group` | The message group, only for an SQS FIFO queue |
 //! | `cause` | In `held`: the CSV report's `cause`, `not_selected`, or the code of a refusal that `dlq-lab redrive` found before the approval, such as `no_source` |
 //! | `unanswered` | In `held`: whether an answer could release it. If absent, that is assumed of the causes `unanswered`, `awaiting_approval` and `effect_unknown`. |
-//! | `may_be_copy` | In `held`: `true` if only `hold-copies` or `one-per-payload` gives it its cause, so that it may be a separate operation; otherwise absent |
+//! | `may_be_copy` | In `held`: `true` if only `hold-copies` or `one-per-payload` gives it its cause, or a message with other attributes does, so that it may be a separate operation; otherwise absent |
 //! | `size`, `origin` | In `messages`, for the dry run: the body's length, and `origin` from the script's export |
 //! | `destination` | In `messages`: the queue that was named in `dlq-lab redrive` |
 //! | `independent_queues`, `idempotent_consumer` | In `messages`: `true` if the first is stated, or the message passed by the second; otherwise absent |
