@@ -5,6 +5,7 @@ use crate::decide::field_role::FieldRole;
 use crate::evidence::leaves::{ENVELOPE_ROOT, embedded_json, member_path};
 use crate::read::body::Body;
 use crate::read::json::Node;
+use crate::sort::SortByIndex as _;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Each level parses its part again, so this bounds the time.
@@ -13,7 +14,7 @@ const MAX_DEPTH: usize = 32;
 /// What differs between some messages.
 #[derive(Default)]
 pub struct SetDifferences {
-    /// The body's come first.
+    /// In the order of their roles. Within a role, the body's come first.
     pub fields: Vec<SetField>,
     /// Whether a part differs that could not be compared field by field.
     pub is_incomplete: bool,
@@ -47,6 +48,7 @@ pub fn differences(analysis: &Analysis<'_>, rows: &[usize]) -> SetDifferences {
     walk.compare_documents("body", &bytes_of(&bodies));
     walk.compare_documents(ENVELOPE_ROOT, &bytes_of(&envelopes));
     walk.compare_documents("", &records);
+    walk.found.fields.sort_by_index(|it| it.role);
     walk.found
 }
 
