@@ -9,6 +9,7 @@ use crate::command::Error;
 use intake::internal::{HOLD_COPIES, Likeness, NOT_COPIES, ONE_PER_PAYLOAD, held_sets};
 use intake::{EqualPayloads, Reason, Row, Selector};
 use lifecycle::Gate;
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 /// The name of the answer about one set. That about several has the name that earlier releases saved.
@@ -99,18 +100,22 @@ impl Incident<'_> {
     ) -> Result<Answer, Error> {
         self.start_section();
         self.print("")?;
+        let example = example_of(sets);
         let (name, question) = if let Some((position, count)) = place {
             self.say(
                 "copies.set",
-                &[("position", &position), ("count", &count), ("size", &sets[0].rows.len())],
+                &[("position", &position), ("count", &count), ("size", &example.rows.len())],
             )?;
             (ONE_SET, self.text("copies.set_question", &[]))
         } else {
             self.say("copies.found", &[("count", &sets.len())])?;
+            self.say("copies.size", &[("size", &example.rows.len())])?;
             (ONE_PER_PAYLOAD, self.text("copies.question", &[]))
         };
-        // No would also release the copies that an earlier round held, so one of those is the example.
-        self.show_set(sets.iter().find(|it| it.redriven.is_some()).unwrap_or(&sets[0]), triage)?;
+        self.show_set(example, triage)?;
+        if sets.iter().any(|set| can_be_partly_copies(set)) {
+            self.say("copies.only_some", &[])?;
+        }
         let key = key(name, sets, triage);
         let choices: Vec<_> =
             YES_NO_UNKNOWN.iter().copied().chain((sets.len() > 1).then_some(Answer::Each)).collect();
@@ -123,6 +128,16 @@ impl Incident<'_> {
         };
         self.remember(&key, answer.id()).map(|()| answer)
     }
+}
+
+/// No would also release the copies that an earlier round held, so a set of those comes first. Then the largest does.
+fn example_of<'s>(sets: &[&'s EqualPayloads]) -> &'s EqualPayloads {
+    sets.iter().min_by_key(|set| (set.redriven.is_none(), Reverse(set.rows.len()))).unwrap_or(&sets[0])
+}
+
+/// Whether the set has more than two messages, counting one that was sent. Neither Yes nor No may then be right.
+fn can_be_partly_copies(set: &EqualPayloads) -> bool {
+    set.rows.len() + usize::from(set.redriven.is_some()) > 2
 }
 
 fn key(name: &str, sets: &[&EqualPayloads], triage: &Triage<'_>) -> String {

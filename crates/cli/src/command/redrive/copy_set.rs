@@ -14,6 +14,9 @@ const MAX_SHOWN: usize = 1_000;
 /// How many fields are shown with their values.
 const MAX_FIELDS: usize = 8;
 
+/// How many messages of a set are compared.
+const MAX_MEMBERS: usize = 10;
+
 /// How many paths one line names.
 const MAX_NAMED: usize = 20;
 
@@ -22,11 +25,10 @@ impl Incident<'_> {
         let (rows, first) = (triage.analysis.rows(), set.rows[0]);
         let identity = |at: usize| (rows[at].operation(), rows[at].sha256());
         let second = set.rows.iter().copied().find(|at| identity(*at) != identity(first));
-        let pair: Vec<_> = [first].into_iter().chain(second).collect();
-        for at in &pair {
-            self.show_member(*at, triage)?;
+        for at in [first].into_iter().chain(second) {
+            self.show_member(at, triage)?;
         }
-        self.show_differences(&pair, triage)?;
+        self.show_differences(&set.rows, triage)?;
         if let Some((id, at)) = &set.redriven {
             let time = Timestamp::from_second(at / 1_000_000).unwrap_or_default();
             self.say("copies.redriven", &[("id", &self.context.options.display(id)), ("time", &time)])?;
@@ -55,33 +57,43 @@ impl Incident<'_> {
     }
 
     fn show_differences(&self, members: &[usize], triage: &Triage<'_>) -> Result<(), Error> {
-        let found = differences(&triage.analysis, members);
+        let compared = &members[..members.len().min(MAX_MEMBERS)];
+        let numbers: Vec<_> = compared.iter().map(|at| triage.analysis.rows()[*at].place().number).collect();
+        let found = differences(&triage.analysis, compared);
         let (of_broker, mut listed): (Vec<_>, Vec<_>) =
             found.fields.iter().partition(|it| it.role == FieldRole::Broker);
         let unlisted = listed.split_off(listed.len().min(MAX_FIELDS));
         for field in listed {
-            self.show_field(field)?;
+            self.show_field(field, &numbers)?;
         }
         self.name_fields("copies.more", &unlisted)?;
         self.name_fields("copies.of_broker", &of_broker)?;
         let has_unnamed_field = unlisted.len().max(of_broker.len()) > MAX_NAMED;
-        if found.is_incomplete || has_unnamed_field {
+        if found.is_incomplete || has_unnamed_field || compared.len() < members.len() {
             self.say("copies.incomplete", &[("path", &self.folder.export_path())])?;
         }
         Ok(())
     }
 
-    fn show_field(&self, field: &SetField) -> Result<(), Error> {
+    /// The values of a pair share a line. Those of a larger set get one each, after the message's number.
+    fn show_field(&self, field: &SetField, numbers: &[u32]) -> Result<(), Error> {
         let options = &self.context.options;
         let shown = |value: &Option<String>| match value {
             Some(value) => options.display_field(&field.path, value),
             None => self.text("values.none", &[]),
         };
-        let values: Vec<_> = field.values.iter().map(shown).collect();
-        self.say(
-            "copies.differs",
-            &[("path", &options.display(&field.path)), ("values", &values.join(" / "))],
-        )
+        let path = options.display(&field.path);
+        if let [first, second] = &field.values[..] {
+            return self.say(
+                "copies.differs",
+                &[("path", &path), ("first", &shown(first)), ("second", &shown(second))],
+            );
+        }
+        self.say("copies.differs_in_set", &[("path", &path)])?;
+        for (number, value) in numbers.iter().zip(&field.values) {
+            self.say("copies.value", &[("number", number), ("value", &shown(value))])?;
+        }
+        Ok(())
     }
 
     /// One line with the paths of these fields, if there are any.
