@@ -84,6 +84,9 @@ class Broker(Protocol):
     def return_time(self, destination: str) -> timedelta | None:
         """Returns how long a failing message stays in a queue with a prompt consumer, if the broker decides that."""
 
+    def lacks_failure_route(self, destination: str, origin: Origin | None) -> bool:
+        """Whether the broker is known to move a message that fails there to no queue."""
+
     def depth(self) -> int:
         """Counts the messages in the DLQ, including those that other clients hold. Call it before `receive`."""
 

@@ -49,6 +49,7 @@ def export(queue: Queue, output: Path | None) -> int:
     if not messages:
         stock.say_counted()
     stock.say_return_time()
+    stock.say_unkept_failures()
     if stock.is_cut_short:
         console.warn("cut_short", count=len(messages))
     elif stock.unseen > len(stock.hidden):

@@ -239,10 +239,24 @@ class RabbitMq:
         # A message that the broker dead-lettered always names its source.
         return []
 
+    def failure_route(self, destination: str, origin: Origin | None) -> set[str]:
+        key = destination if origin is None or origin.routing_key is None else str(to_json(origin.routing_key))
+        return Router(self.management, None, trusts_plugins=True).after_failure(destination, key, self.queue)
+
+    def lacks_failure_route(self, destination: str, origin: Origin | None) -> bool:
+        with suppress(RedriveError):
+            # The route of a queue that is gone is unknown.
+            if not (queue := self.management.queue(destination)):
+                return False
+            # Without an origin, so is the routing key, and any exchange may lead to a queue.
+            if origin is None:
+                return queue_setting(queue, "dead-letter-exchange") is None
+            return not self.failure_route(destination, origin)
+        return False
+
     def summarize(self, destination: str, origin: Origin | None) -> Json:
         consumers = self.publisher.channel.queue_declare(destination, passive=True).method.consumer_count
-        key = destination if origin is None or origin.routing_key is None else str(to_json(origin.routing_key))
-        route = Router(self.management, None, trusts_plugins=True).after_failure(destination, key, self.queue)
+        route = self.failure_route(destination, origin)
         return {"consumers": consumers, "route": listed(route) if route else self.console.text("no_route")}
 
     def check_alarms(self) -> None:

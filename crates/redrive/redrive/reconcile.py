@@ -110,6 +110,10 @@ class Reconciliation:
             *self.stock.say_missing(self.plan.entries),
             *([console.say("bodies_exported")] if counts["not_found"] else []),
             *self.stock.say_return_time(),
+            *(
+                console.text("unkept_failures", queues=code_span(it["queues"]), path=code_span(it["path"]))
+                for it in self.stock.say_unkept_failures()
+            ),
             *say_retention(list(scan.remaining), self.queue),
         ]
         held = [entry for entry, account in self.accounts.items() if account.state == "held"]

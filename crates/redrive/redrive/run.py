@@ -23,6 +23,7 @@ from .reconcile import Reconciliation
 from .records import digest
 from .resolve import warn_unresolved
 from .scan import Queue, Scan
+from .unkept import unkept_failures
 
 
 class Redrive:
@@ -42,8 +43,8 @@ class Redrive:
         # The first message that stays in each FIFO group.
         self.blockers: dict[str | None, Match] = {}
         self.sends = 0
-        # How many messages a dry run would send to each destination.
-        self.previewed: Counter[str] = Counter()
+        # The destination of each message that a dry run would send, or `--reroute` if the plan does not tell.
+        self.previewed: dict[Planned, str] = {}
         self.next_send = 0.0
         self.is_stopped = options.max == 0
         self.needs_attention = False
@@ -64,7 +65,10 @@ class Redrive:
             self.report_fates(earlier)
             self.preview()
             if self.console.is_driven:
-                report_forecast(self.broker, self.console, self.options, self.previewed)
+                report_forecast(self.broker, self.console, self.options, Counter(self.previewed.values()))
+            sends = [(queue, entry.origin) for entry, queue in self.previewed.items() if queue != "--reroute"]
+            if values := unkept_failures(self.plan, sends, self.broker):
+                self.console.say("unkept_failures", **values)
             self.summarize("dry_run", held=len([it for it in self.plan.entries if it.cause and it not in earlier]))
             self.console.say("unchecked")
             if any(entry.origin is None for entry in unsent):
@@ -133,7 +137,7 @@ class Redrive:
                     self.warn_blocker(blocker, blocker.message_id, entry.fifo_group)
                 elif destination := self.check(entry, None):
                     self.sends += 1
-                    self.previewed[destination] += 1
+                    self.previewed[entry] = destination
                     self.order.gone.add(entry)
                     self.report(entry, "would_send", queue=self.destinations.name(destination))
             if entry.fifo_group and entry not in self.order.gone:

@@ -121,12 +121,21 @@ class Sqs:
         # SQS reports no consumers, and `check_readable` refuses a queue with a dead-letter route.
         return {"consumers": 0, "route": None}
 
-    def return_time(self, destination: str) -> timedelta | None:
+    def settings_of(self, destination: str) -> Json | None:
+        """Returns None if the queue is gone, or cannot be accessed."""
         from botocore.exceptions import BotoCoreError, ClientError
 
         try:
-            queue = self.queues.get(destination) or self.queues[self.describe(destination)]
+            return self.queues.get(destination) or self.queues[self.describe(destination)]
         except (BotoCoreError, ClientError):
+            return None
+
+    def lacks_failure_route(self, destination: str, origin: Origin | None) -> bool:
+        queue = self.settings_of(destination)
+        return queue is not None and not queue.get("RedrivePolicy")
+
+    def return_time(self, destination: str) -> timedelta | None:
+        if (queue := self.settings_of(destination)) is None:
             return None
         receives = int(json.loads(queue.get("RedrivePolicy") or "{}").get("maxReceiveCount", 0))
         seconds = receives * int(queue["VisibilityTimeout"]) + int(queue.get("DelaySeconds", 0))

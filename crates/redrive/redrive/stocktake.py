@@ -13,6 +13,7 @@ from .records import rfc3339
 from .retention import past_retention
 from .scan import Queue
 from .sqs import Sqs
+from .unkept import unkept_failures
 
 
 class Stocktake:
@@ -115,6 +116,20 @@ class Stocktake:
                 latest[fate.destination] = max(fate.at, latest.get(fate.destination, fate.at))
         ends = [at + time for name, at in latest.items() if (time := queue.broker.return_time(name))]
         return max(ends, default=None)
+
+    def say_unkept_failures(self) -> list[dict[str, str]]:
+        """Prints a line for each plan that has sent to a queue without a DLQ, and returns the values in those lines."""
+        said = []
+        for plan, settled in self.settled.items():
+            sends = [
+                (fate.destination, entry.origin)
+                for entry, fate in settled.items()
+                if isinstance(entry, Planned) and isinstance(fate, Attempt) and fate.destination
+            ]
+            if values := unkept_failures(plan, sends, self.queue.broker):
+                self.queue.console.say("unkept_failures", **values)
+                said.append(values)
+        return said
 
     def say_missing(self, own: Iterable[Entry] = ()) -> list[str]:
         """Prints and returns the lines on missing messages. The caller itself counts those of its `own` plan."""

@@ -225,6 +225,12 @@ TEXT: dict[str, tuple[str, str]] = {
         "ข้อความที่ส่งแล้วและล้มเหลวยังกลับมาได้จนถึง {at} (visibility timeout คูณจำนวนครั้งที่รับ) "
         "หรือช้ากว่านั้นหาก consumer ตามไม่ทัน ให้ตรวจ DLQ อีกครั้งหลังเวลานั้น",
     ),
+    "unkept_failures": (
+        "The broker has no DLQ for {queues}. A message that fails there again may end in no queue, so an empty DLQ "
+        "proves nothing. Check the consumer's log. The bodies are in {path}",
+        "คิว {queues} ไม่มี DLQ รองรับใน broker หากข้อความล้มเหลวอีกครั้งก็อาจไม่เหลืออยู่ในคิวใดเลย ดังนั้น DLQ "
+        "ที่ว่างจึงยืนยันอะไรไม่ได้ ให้ตรวจ log ของ consumer ส่วน body เก็บไว้ที่ {path}",
+    ),
     "hidden": (
         "Unsent messages that may be hidden until about {at}: {count}. Run this again then.",
         "มี {count} ข้อความที่ยังไม่ได้ส่ง และอาจถูกซ่อนอยู่จนถึงประมาณ {at} ให้รันอีกครั้งหลังเวลานั้น",

@@ -1,7 +1,7 @@
 //! How a round ends: what was sent, what is left, and what to do next.
 
 use super::Incident;
-use super::script::{RESULT, RETURN_TIME};
+use super::script::{Output, RESULT, RETURN_TIME};
 use super::send::Comparison;
 use super::step::Step;
 use super::terminal::{Answer, YES_NO, wrap};
@@ -53,6 +53,7 @@ impl Incident<'_> {
         if sent > 0 && !RETURN_TIME.iter().any(|it| has(it)) {
             self.say("ending.may_return", &[])?;
         }
+        self.say_unkept_failures(&output)?;
         // Unread messages come into view only after others have left.
         let has_more = is_complete && *others > if sent > 0 { 0 } else { *unseen };
         let question = if has("queue_left") { "next_round" } else { "next_round_about" };
@@ -75,6 +76,10 @@ impl Incident<'_> {
         (self.folder.state.is_ended, self.folder.progress.is_finished) = (true, is_finished);
         self.folder.save()?;
         self.write_note(None)
+    }
+
+    pub(super) fn say_unkept_failures(&self, output: &Output) -> Result<(), Error> {
+        output.unkept_failures().iter().try_for_each(|sentence| self.print(&wrap(sentence)))
     }
 
     pub(super) fn say_note(&self) -> Result<(), Error> {

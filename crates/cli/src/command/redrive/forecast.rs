@@ -2,6 +2,7 @@
 
 use super::Incident;
 use super::step::Step;
+use super::terminal::wrap;
 use crate::command::Error;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -27,6 +28,9 @@ pub(super) struct Forecast {
     return_seconds: u64,
     #[serde(default)]
     blind_sends: usize,
+    /// The sentences on destinations that have no DLQ.
+    #[serde(skip)]
+    pub(super) unkept_failures: Vec<String>,
 }
 
 fn float(count: usize) -> f64 {
@@ -54,6 +58,9 @@ impl Incident<'_> {
                 &format!("plan.blind.{why}"),
                 &[("seconds", &forecast.return_seconds), ("count", &count)],
             )?;
+        }
+        for sentence in &forecast.unkept_failures {
+            self.print(&wrap(&format!("  {sentence}")))?;
         }
         if steps.iter().any(|it| it.fifo_group.is_some()) {
             self.say("plan.rounds", &[])?;

@@ -118,6 +118,7 @@ impl Incident<'_> {
         let stay_hidden = output.events.iter().any(|it| it.code == "release_denied");
         self.write_note(None)?;
         if count == 0 || stay_hidden {
+            self.say_unkept_failures(&output)?;
             self.say_note()?;
             return Ok(Some(Status::findings_if(stay_hidden || !is_whole)));
         }

@@ -22,6 +22,9 @@ const LOCK_SECONDS: u32 = 5;
 
 const STOPPED: &str = "script_stopped";
 
+/// The line on destinations that have no DLQ. It belongs in the plan, and after everything else that is said about the DLQ.
+const UNKEPT_FAILURES: &str = "unkept_failures";
+
 /// The events that are not printed as they arrive.
 const QUIET: &[&str] = &[
     "ledger",
@@ -39,6 +42,7 @@ const QUIET: &[&str] = &[
     "reconciled",
     "queue_left",
     "exchange_permission",
+    UNKEPT_FAILURES,
 ];
 
 /// The printed events that end in a command, which must stay on one line.
@@ -124,6 +128,12 @@ impl Output {
     pub(super) fn all<T: DeserializeOwned>(&self, code: &str) -> Result<Vec<T>, Error> {
         let events = self.events.iter().filter(|event| event.code == code);
         events.map(|event| T::deserialize(&event.values).map_err(|_| stopped())).collect()
+    }
+
+    /// The sentences on destinations that have no DLQ.
+    pub(super) fn unkept_failures(&self) -> Vec<String> {
+        let events = self.events.iter().filter(|event| event.code == UNKEPT_FAILURES);
+        events.map(|event| printable(&event.text).into_owned()).collect()
     }
 
     pub(super) fn one<T: DeserializeOwned>(&self, code: &str) -> Result<T, Error> {

@@ -60,7 +60,9 @@ impl Incident<'_> {
             let key = if has_celery { "plan.exchange_for_celery" } else { "plan.exchange" };
             self.say(key, &[("exchange", &exchange), ("queue", &queue)])?;
         }
-        Ok((output.all("progress")?, output.one("forecast")?))
+        let mut forecast: Forecast = output.one("forecast")?;
+        forecast.unkept_failures = output.unkept_failures();
+        Ok((output.all("progress")?, forecast))
     }
 
     /// One line for each reason, with the first message that has it.
