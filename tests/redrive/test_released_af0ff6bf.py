@@ -34,5 +34,5 @@ def test_saved_answers_are_kept_and_only_the_new_question_is_added(shell: Shell,
     status, output = run(shell, sqs, {ONE_OPERATION: "y", FACTS: INTERRUPT})
     assert (status, processed_orders(sqs)) == (1, ["o-1", "o-2"]), output
     after = json.loads((folder / "answers.json").read_bytes())
-    assert (before["version"], after["version"], after["operation"]) == (4, 6, "Body.MessageId")
+    assert (before["version"], after["version"], after["operation"]) == (4, 7, "Body.MessageId")
     assert before["current"]["answers"].items() <= after["current"]["answers"].items()

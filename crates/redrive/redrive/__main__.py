@@ -100,6 +100,7 @@ def dispatch(options: argparse.Namespace, console: Console, request: Json, watch
         rounds = {int(number): Path(path) for number, path in request.get("rounds", {}).items()}
         queue.rounds = {number: Plan(path, system) for number, path in rounds.items() if path.is_file()}
         queue.canaries = request.get("canaries", [])
+        queue.missed = request.get("missed")
         if options.command == "resolve":
             return resolve(queue, options)
         broker.check_readable()

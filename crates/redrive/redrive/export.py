@@ -5,7 +5,7 @@ from pathlib import Path
 
 from .console import RedriveError
 from .destinations import doubts, reason_to_ask
-from .open_incident import may_be_over, update_last_note
+from .open_incident import may_be_over, still_missed, update_last_note
 from .origin import Origin
 from .reconcile import say_retention
 from .records import json_line
@@ -43,6 +43,7 @@ def export(queue: Queue, output: Path | None) -> int:
         sys.stdout.buffer.flush()
     console.say("exported", count=len(messages))
     say_retention(messages, queue)
+    queue.missed = still_missed(queue, messages)
     stock = Stocktake(queue, list(queue.rounds.values()), messages, scan.unseen)
     stock.report_returns()
     stock.say_missing()
@@ -58,5 +59,6 @@ def export(queue: Queue, output: Path | None) -> int:
     if queue.rounds:
         update_last_note(queue, scan, messages)
     is_over = bool(queue.rounds) and may_be_over(queue, messages)
-    console.event("read", count=len(messages), is_whole=stock.is_whole, lagging=stock.lagging, may_be_over=is_over)
+    missed = None if stock.is_whole else queue.missed or max(0, stock.unseen - len(stock.hidden))
+    console.event("read", count=len(messages), missed=missed, lagging=stock.lagging, may_be_over=is_over)
     return int(not stock.is_whole)

@@ -18,6 +18,16 @@ def update_last_note(queue: Queue, scan: Scan, messages: list[Message]) -> None:
     Reconciliation(plan, replace(queue, console=console), scan, {}).report()
 
 
+def still_missed(queue: Queue, messages: list[Message]) -> int | None:
+    """Returns how many of the messages that an earlier export missed are not among these, or None if none is left."""
+    if queue.missed is None:
+        return None
+    identity = Identity(queue.ledger, queue.broker)
+    known = {entry.message_id for plan in queue.rounds.values() for entry in plan.entries}
+    new = sum(message.message_id not in known and not identity.parent(message) for message in messages)
+    return queue.missed - new if new < queue.missed else None
+
+
 def may_be_over(queue: Queue, messages: list[Message]) -> bool:
     """Whether the latest plan was carried out, every send has a result, and no message here is the incident's."""
     last, identity = queue.rounds[max(queue.rounds)], Identity(queue.ledger, queue.broker)

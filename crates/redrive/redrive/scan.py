@@ -27,6 +27,8 @@ class Queue:
     # The plans in the folder of `dlq-lab redrive` by round, and the numbers of the canaries that it will ask about.
     rounds: dict[int, Plan] = field(default_factory=dict)
     canaries: list[int] = field(default_factory=list)
+    # If that command's latest export was not whole, how many unknown messages it missed.
+    missed: int | None = None
 
 
 class Scan:

@@ -35,8 +35,9 @@ class Stocktake:
             counted = max(0, queue.broker.latest_count - len(remaining))
             unread = max(unread, counted)
             unexplained = max(0, unread - self.find_absent(queue.broker, unread))
-            # A FIFO message that stays may hide others.
-            lag = 0 if any(it.fifo_group for it in remaining) else min(unexplained, self.possible_lag())
+            # A FIFO message that stays may hide others, and what an export has missed may still be hidden.
+            may_hide_messages = any(it.fifo_group for it in remaining) or queue.missed is not None
+            lag = 0 if may_hide_messages else min(unexplained, self.possible_lag())
             self.unseen = unread - lag
             self.lagging = min(lag, max(0, counted - self.unseen))
 

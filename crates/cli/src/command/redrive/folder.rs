@@ -12,8 +12,8 @@ use std::io::ErrorKind;
 const STATE_NAME: &str = "answers.json";
 /// Version 1 kept canaries with their round, and resumed any plan that was not sent whole. Version 2 had no splits by kind.
 /// Version 3 did not record which returns were reported. Version 4 had no answer about equal payloads,
-/// and version 5 had one only for all sets of identical payloads.
-const STATE_VERSION: u32 = 6;
+/// and version 5 had one only for all sets of identical payloads. Version 6 did not record whether an export was whole.
+const STATE_VERSION: u32 = 7;
 
 /// How many characters of the queue's name a folder's name has.
 const MAX_NAME: usize = 60;
@@ -129,6 +129,10 @@ pub(super) struct Progress {
     /// The round and number of each sent message whose return the operator was told of.
     #[serde(default)]
     pub(super) reported_returns: BTreeSet<(u32, u32)>,
+    /// `None` if the latest export was whole. Otherwise, how many messages it missed that no plan has. Until an export is
+    /// whole, nothing that SQS counts is put down to recent deletes.
+    #[serde(default)]
+    pub(super) missed: Option<usize>,
     /// The confirmed field that identifies an operation.
     pub(super) operation: Option<String>,
     /// Whether the latest answers about copies hold any. They also cover those that an export did not show.
@@ -154,8 +158,12 @@ struct Saved<P, R> {
     current: R,
 }
 
-/// Moves version 1's unverified canaries to the incident, and finds its ID field.
+/// Moves version 1's unverified canaries to the incident, and finds its ID field. An export before version 7 may be partial.
 fn migrate(progress: &mut Progress, current: &mut Round) {
+    if progress.version < 7 && current.is_exported() {
+        progress.missed = Some(0);
+    }
+    progress.version = STATE_VERSION;
     for (key, (number, operation)) in std::mem::take(&mut current.canaries) {
         if !progress.verified.contains(&key) {
             // A key is the group's selector as JSON, and then the queue.
@@ -212,7 +220,7 @@ impl<'a> Folder<'a> {
             let is_other = dlq.is_some_and(|dlq| !progress.dlq.is_null() && progress.dlq != *dlq);
             if !progress.is_finished && !is_other {
                 progress.dlq = dlq.cloned().unwrap_or(progress.dlq);
-                (progress.version, progress.round) = (STATE_VERSION, progress.round.max(1));
+                progress.round = progress.round.max(1);
                 migrate(&mut progress, &mut current);
                 return Ok(Folder { context, path, progress, state: current });
             }

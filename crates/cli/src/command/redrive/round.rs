@@ -21,11 +21,12 @@ use std::collections::BTreeSet;
 pub(super) const EXPORT_NAME: &str = "export.json";
 pub(super) const TERMS_NAME: &str = "terms.json";
 
-/// What an export read. `is_whole` and `lagging` are as in [`Comparison`](super::send::Comparison).
+/// What an export read. `lagging` is as in [`Comparison`](super::send::Comparison).
 #[derive(Deserialize)]
 struct Read {
     count: usize,
-    is_whole: bool,
+    /// As in [`Progress`](super::folder::Progress).
+    missed: Option<usize>,
     lagging: usize,
     /// The incident's last plan was carried out, no send is unresolved, and none of its messages was read.
     may_be_over: bool,
@@ -98,7 +99,7 @@ impl Incident<'_> {
         let output = self.script.run_with(
             &command,
             0,
-            &json!({"rounds": self.folder.plan_files()}),
+            &json!({"rounds": self.folder.plan_files(), "missed": self.folder.progress.missed}),
             &mut |event| event.map_or_else(|| self.text("progress.exporting", &[]), |it| it.text.clone()),
         )?;
         for event in output.events.iter().filter(|it| RESULT.contains(&it.code.as_str())) {
@@ -108,7 +109,9 @@ impl Incident<'_> {
         self.folder.state.exported_at = now.to_string();
         self.folder.state.doubts = output.all("doubt")?;
         self.note_returns(&output)?;
-        let Read { count, is_whole, lagging, may_be_over } = output.one("read")?;
+        let Read { count, missed, lagging, may_be_over } = output.one("read")?;
+        self.folder.progress.missed = missed;
+        let is_whole = missed.is_none();
         let is_empty = count == 0 && is_whole && lagging == 0;
         self.folder.progress.is_finished = is_empty && self.folder.progress.round > 1;
         self.folder.save()?;

@@ -217,7 +217,7 @@ impl Incident<'_> {
         let key = if seconds > 0 { "progress.watching" } else { "progress.checking" };
         let canaries = self.folder.progress.unverified.values().filter(|it| it.round == round);
         let canaries: Vec<_> = canaries.map(|it| it.number).collect();
-        let fields = json!({"rounds": self.folder.plan_files(), "canaries": canaries});
+        let fields = json!({"rounds": self.folder.plan_files(), "canaries": canaries, "missed": self.folder.progress.missed});
         self.script.run_with(&command, seconds, &fields, &mut |_| self.text(key, &[("seconds", &seconds)]))
     }
 }
