@@ -31,6 +31,7 @@ from .returns import ReturnWatch
 from .run import Redrive
 from .scan import Queue
 from .sqs import Sqs
+from .typed_input import discard_typed_input
 
 INTERRUPTED = 130
 
@@ -155,7 +156,11 @@ def serve() -> int:
             request = json.loads(line)
             # The incident's folder is known only after the first request.
             sys.argv[0] = request["script"]
-            status = run_command(request["arguments"], request)
+            if request["arguments"][0] == "discard-input":
+                discard_typed_input()
+                status = 0
+            else:
+                status = run_command(request["arguments"], request)
             if status == INTERRUPTED:
                 return status
             Console("en", is_driven=True).event("done", status=status)

@@ -79,6 +79,7 @@ impl Incident<'_> {
                 && !self.folder.progress.operation.as_deref().is_some_and(|it| it.contains(REQUEST_ID));
             let key = if is_named { "canary.question_with_id" } else { "canary.question" };
             let question = self.text(key, &[("state", &state), ("operation", &canary.operation)]);
+            self.script.discard_typed_input();
             self.print_question(&question)?;
             if !self.show_body(canary)? && !is_named {
                 comparison
@@ -166,8 +167,11 @@ impl Incident<'_> {
         let failures = self.folder.state.failures.get(key).map_or(1, |it| it + 1);
         let has_other = others.iter().any(|step| step.key == key);
         let question = self.text("canary.is_bad", &[("count", &MAX_FAILURES.saturating_sub(failures))]);
-        let is_bad =
-            has_other && failures < MAX_FAILURES && self.choose(&question, YES_NO_UNKNOWN)? == Answer::Yes;
+        let mut is_bad = false;
+        if has_other && failures < MAX_FAILURES {
+            self.script.discard_typed_input();
+            is_bad = self.choose(&question, YES_NO_UNKNOWN)? == Answer::Yes;
+        }
         self.folder.state.failures.insert(key.to_owned(), failures);
         if has_other && !is_bad {
             self.say(if failures < MAX_FAILURES { "canary.stopped" } else { "canary.exhausted" }, &[])?;

@@ -268,6 +268,11 @@ impl<'a> Script<'a> {
         lock(&output).map_or(Ok(output), |text| Err(Error::new("locked", text).explained_by("refused")))
     }
 
+    /// Discards what was typed so far, which cannot be the answer to a question that comes next. A failure is no error.
+    pub(super) fn discard_typed_input(&self) {
+        let _ = self.request(&["discard-input".to_owned()], 0, &json!({}), &mut |_| String::new());
+    }
+
     /// Lets lines be printed again, for a command that the user repeats.
     pub(super) fn forget_lines(&self) {
         self.shown.take();

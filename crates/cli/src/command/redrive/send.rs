@@ -183,6 +183,7 @@ impl Incident<'_> {
                 "send.returns",
                 &[("returned", &tally.returned), ("sent", &tally.sent), ("count", &count)],
             );
+            self.script.discard_typed_input();
             let answer = self.choose(&question, YES_NO)?;
             let progress = &mut self.folder.progress;
             progress.reported_returns.extend(end.returned.iter().map(|number| (progress.round, *number)));
