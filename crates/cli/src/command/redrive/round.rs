@@ -118,6 +118,10 @@ impl Incident<'_> {
         if is_empty {
             self.say("empty", &[])?;
         }
+        // Another region or virtual host can have an empty queue of the same name.
+        if count == 0 {
+            self.say("plan.broker", &[("broker", &self.connection.broker)])?;
+        }
         let stay_hidden = output.events.iter().any(|it| it.code == "release_denied");
         self.write_note(None)?;
         if count == 0 || stay_hidden {
