@@ -148,7 +148,7 @@ impl<'a> Analysis<'a> {
         let (row, settings) = (self.rows().get(index)?, &self.settings);
         let (message, text) = self.reread(index)?;
         let fields = settings.fields(&message, text);
-        let shared = settings.rules.combine(&settings.rules.matching(&fields));
+        let shared = settings.rules.combine(&settings.rules.matching(&settings.rules.values(&fields)));
         let scope = settings.scope(index, &fields, &shared);
         let subject = Subject::new(&message, &settings.policy, &scope, Purpose::Report);
         let verdict = evaluate(&subject, settings.ledger.as_ref(), row.context, row.profile.batch);

@@ -255,6 +255,16 @@ test('a path that no message has and a copy in another queue hold until each is 
   expect(strFromU8(files['redrive-plan/incident.md'] ?? new Uint8Array())).toContain('expect-unmatched=body.typ');
 });
 
+test('a rule with another spelling holds everything until the two are said to differ', async ({ page, opened }) => {
+  await opened();
+  const files = ['export.json', 'provider.csv', 'terms.json'].map((name) => [name, fixture(`holds/rule-case/${name}`)]);
+  await drop(page, Object.fromEntries(files));
+  await expect(page.getByText('A rule holds "Charged" at provider.status, but a message has "charged"')).toBeVisible();
+  await expect(totals(page)).toHaveText('Redrive 0, hold 2');
+  await button(page, words.findings.expectSpelling).click();
+  await expect(totals(page)).toHaveText('2 ready to approve, hold 0');
+});
+
 test('one charge among a thousand cache refreshes is listed under its group', async ({ page, opened }) => {
   await opened();
   const message = (id: number) => ({

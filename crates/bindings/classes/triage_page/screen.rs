@@ -160,9 +160,7 @@ impl TriageScreen {
             label: options.display(&report::triage::describe_selector(rule.selector(), &options)),
             statements: rule.statements().map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
         });
-        let notices = overview.notices.iter().map(|notice| {
-            sentence("notice", notice.code, language).replace("{subject}", &options.display(&notice.subject))
-        });
+        let notices = report::triage::internal::notices(analysis, &options).into_iter();
         let unreadable = analysis.unreadable().iter().take(MAX_LISTED).map(|record| {
             (
                 analysis.sources()[record.input].name.clone(),

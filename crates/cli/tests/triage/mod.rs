@@ -13,6 +13,7 @@ mod ledger;
 mod operation_ids;
 mod possible_copies;
 mod regressions;
+mod rule_spelling;
 mod several_keys;
 mod trace_attributes;
 

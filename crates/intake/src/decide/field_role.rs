@@ -5,6 +5,7 @@
 use crate::decide::identity::{ends_with_name, without_value_suffix};
 use crate::decide::likeness::{PER_PUBLISH_IDS, is_per_publish_field};
 use crate::evidence::leaves::{is_delivery_header, is_metadata};
+use crate::evidence::path::words_of;
 use crate::read::families::ENVELOPES;
 use crate::read::inside::NormalizedKey;
 
@@ -67,14 +68,5 @@ fn is_added_by_envelope(names: &[&str]) -> bool {
 
 /// Only whole words count, so `MT-Fault-Message` and `ErrorCode` have one, and `default_card` has none.
 fn has_incidental_word(path: &str) -> bool {
-    let mut spaced = String::new();
-    let mut follows_lowercase = false;
-    for letter in path.chars() {
-        if letter.is_ascii_uppercase() && follows_lowercase {
-            spaced.push(' ');
-        }
-        follows_lowercase = letter.is_ascii_lowercase();
-        spaced.push(letter.to_ascii_lowercase());
-    }
-    spaced.split(|it: char| !it.is_ascii_alphanumeric()).any(|word| INCIDENTAL_WORDS.contains(&word))
+    words_of(path).iter().any(|word| INCIDENTAL_WORDS.contains(&word.as_str()))
 }

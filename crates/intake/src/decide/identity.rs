@@ -168,7 +168,7 @@ pub(crate) struct BatchEvidence {
     pub(crate) copies: Option<Reason>,
     /// Whether the operation also failed in another source queue.
     pub(crate) in_other_queue: bool,
-    /// Whether a rule depends on a file or path that matches nothing.
+    /// Whether a rule depends on a file or path that matches nothing, or on another spelling.
     pub(crate) has_unmatched_input: bool,
 }
 

@@ -59,6 +59,7 @@ pub(crate) mod fingerprint;
 pub(crate) mod copies;
 pub(crate) mod siblings;
 mod relations;
+mod misspelled;
 mod grouping;
 pub(crate) mod intern;
 pub(crate) mod suggestion;

@@ -19,8 +19,8 @@ pub(super) struct Relations {
     certain: Option<ByRow>,
     /// For each row, whether its operation also failed in another source queue.
     in_other_queue: Vec<bool>,
-    /// The sets of copies in which a side effect is unknown.
-    pub(super) doubtful_sets: Vec<Vec<usize>>,
+    /// The rows of each set that counts as one operation at one consumer.
+    pub(super) sets: Vec<Vec<usize>>,
 }
 
 /// What each row's copies say about it.
@@ -62,30 +62,35 @@ impl Relations {
         for at in copies.at_several_consumers {
             in_other_queue[at] = true;
         }
-        let is_doubtful = |set: &Vec<usize>| applied.side_effects[set[0]] == Some(Reason::CopyEffectUnknown);
-        let doubtful_sets =
-            copies.at_one_consumer.into_iter().chain(copies.by_terms).filter(is_doubtful).collect();
-        Relations { applied, certain, in_other_queue, doubtful_sets }
+        let sets = copies.at_one_consumer.into_iter().chain(copies.by_terms).collect();
+        Relations { applied, certain, in_other_queue, sets }
     }
 
-    /// Applies to the row with the index `at` what the other rows say about it.
+    /// The sets of copies in which a side effect is unknown.
+    pub(super) fn into_doubtful_sets(mut self) -> Vec<Vec<usize>> {
+        self.sets.retain(|set| self.applied.side_effects[set[0]] == Some(Reason::CopyEffectUnknown));
+        self.sets
+    }
+
+    /// Applies to each row what the others say about it. Doing so again can only hold more.
     pub(super) fn apply(
         &self,
-        at: usize,
-        row: &mut Row,
+        rows: &mut [Row],
         has_unmatched_input: bool,
         profiles: &mut Interner<Profile>,
     ) {
-        let mut assumed = row.profile.assumed;
-        if let Some(certain) = &self.certain {
-            assumed = assumed.with_change(certain.relation(at), self.applied.relation(at));
+        for (at, row) in rows.iter_mut().enumerate() {
+            let mut assumed = row.profile.assumed;
+            if let Some(certain) = &self.certain {
+                assumed = assumed.with_change(certain.relation(at), self.applied.relation(at));
+            }
+            let batch = BatchEvidence {
+                copies: self.applied.side_effects[at],
+                in_other_queue: self.in_other_queue[at],
+                has_unmatched_input,
+            };
+            row.set_context(self.applied.contexts[at], batch, assumed, profiles);
         }
-        let batch = BatchEvidence {
-            copies: self.applied.side_effects[at],
-            in_other_queue: self.in_other_queue[at],
-            has_unmatched_input,
-        };
-        row.set_context(self.applied.contexts[at], batch, assumed, profiles);
     }
 }
 

@@ -5,6 +5,7 @@ use crate::decide::evaluate::evaluate;
 use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::BatchEvidence;
 use crate::decide::intern::Interner;
+use crate::decide::misspelled::Misspelled;
 use crate::decide::older::variants::held_part;
 use crate::decide::possible_copy::Assumed;
 use crate::decide::publishes::{EqualPayloads, Publishes};
@@ -17,13 +18,14 @@ use crate::decide::suggestion::CandidateStats;
 use crate::error::{Error, ErrorKind};
 use crate::evidence::join::JoinTally;
 use crate::evidence::options::Settings;
-use crate::evidence::path::{Field, Path, Target, body_paths, queue};
+use crate::evidence::path::{Field, Fields, Path, Target, body_paths, queue};
 use crate::evidence::scope::Scope;
+use crate::evidence::spelling::{NearMatch, SpellingCheck, Spellings, UNCONFIRMED_SPELLING};
 use crate::evidence::unmatched;
 use crate::summary::grouping::{Grouper, Grouping};
 use crate::{
     Broken, Broker, ExportSummary, JoinSummary, Message, Notice, Place, ReadErrorCode, Row, Source,
-    Unreadable, WarningCode,
+    Unreadable, Verdict, WarningCode,
 };
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -50,8 +52,11 @@ pub(crate) struct Results {
     pub(crate) rule_matches: Vec<usize>,
     /// The paths in the terms at which no message has a value.
     pub(crate) unknown_paths: Vec<String>,
-    /// The files and paths that match nothing. They hold every message until `expect-unmatched` names them.
+    /// The files and paths that match nothing, or have another spelling. They hold every message until `expect-unmatched`
+    /// names them.
     pub(crate) unconfirmed: Vec<Notice>,
+    /// The two spellings at each such path.
+    pub(crate) misspellings: Vec<Spellings>,
     /// When the broker deletes each row's message, or `i64::MAX` if unknown. The list ends at the last known time.
     pub(crate) deletions: Vec<i64>,
     pub(crate) equal_payloads: Vec<EqualPayloads>,
@@ -147,6 +152,8 @@ struct Pass<'a> {
     publishes: Publishes,
     /// For each row, whether the term `hold-copies` covers it.
     holds_copies: Vec<bool>,
+    spelling_check: SpellingCheck<'a>,
+    misspelled: Misspelled,
 }
 
 impl<'a> Pass<'a> {
@@ -168,6 +175,8 @@ impl<'a> Pass<'a> {
             has_operation: false,
             publishes: Publishes::default(),
             holds_copies: Vec::new(),
+            spelling_check: SpellingCheck::new(settings),
+            misspelled: Misspelled::default(),
         }
     }
 
@@ -181,7 +190,8 @@ impl<'a> Pass<'a> {
         for (join, tally) in self.joins.iter_mut().enumerate() {
             tally.add(fields.ids(), &fields.rows[join], rules.rows_conflict(&fields, join));
         }
-        let matching = rules.matching(&fields);
+        let values = rules.values(&fields);
+        let matching = rules.matching(&values);
         for rule in &matching {
             results.rule_matches[*rule] += 1;
         }
@@ -192,6 +202,10 @@ impl<'a> Pass<'a> {
         let scope = settings.scope(index, &fields, shared);
         let subject = Subject::new(&message, policy, &scope, Purpose::Row);
         let verdict = evaluate(&subject, ledger.as_ref(), BatchContext::default(), BatchEvidence::default());
+        for NearMatch { rule, spellings } in self.spelling_check.near_matches(&values) {
+            let with_rule = verdict_with_rule(settings, index, &fields, rule);
+            self.misspelled.add(index, spellings, &verdict, &with_rule);
+        }
         if let Some(deletion) = &verdict.deletion {
             results.deletions.resize(index, i64::MAX);
             results.deletions.push(deletion.at);
@@ -304,13 +318,26 @@ impl<'a> Pass<'a> {
             rules.has_effect_rules(),
             &reread,
         );
-        let has_unmatched_input = !results.unconfirmed.is_empty();
-        for (at, row) in results.rows.iter_mut().enumerate() {
-            relations.apply(at, row, has_unmatched_input, &mut self.profiles);
+        relations.apply(&mut results.rows, !results.unconfirmed.is_empty(), &mut self.profiles);
+        results.misspellings = self.misspelled.that_let_a_message_pass(&results.rows, &relations.sets);
+        if !results.misspellings.is_empty() {
+            let notice = |it: &Spellings| Notice { code: UNCONFIRMED_SPELLING, subject: it.path.clone() };
+            results.unconfirmed.extend(results.misspellings.iter().map(notice));
+            relations.apply(&mut results.rows, true, &mut self.profiles);
         }
-        results.doubtful_sets = relations.doubtful_sets;
+        results.doubtful_sets = relations.into_doubtful_sets();
         Ok(results)
     }
+}
+
+/// The verdict that the row at `index` would have on its own, if one more rule selected it.
+fn verdict_with_rule(settings: &Settings, index: usize, fields: &Fields<'_>, rule: usize) -> Verdict {
+    let mut selecting = settings.rules.matching(&settings.rules.values(fields));
+    selecting.push(rule);
+    let shared = settings.rules.combine(&selecting);
+    let scope = settings.scope(index, fields, &shared);
+    let subject = Subject::new(fields.message, &settings.policy, &scope, Purpose::Row);
+    evaluate(&subject, settings.ledger.as_ref(), BatchContext::default(), BatchEvidence::default())
 }
 
 /// The path of a tool call's first argument that is named like `order_id`.

@@ -12,6 +12,7 @@ pub(crate) mod path;
 pub(crate) mod policy;
 pub(crate) mod rule;
 pub(crate) mod scope;
+pub(crate) mod spelling;
 pub(crate) mod similar_id;
 pub(crate) mod terms;
 pub(crate) mod unmatched;

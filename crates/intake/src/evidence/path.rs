@@ -122,6 +122,17 @@ pub(crate) enum Field<'a> {
     Conflict,
 }
 
+impl Field<'_> {
+    /// The text that a rule compares, which is empty for a missing value. `None` if no rule can match.
+    pub(crate) fn compared_text(&self) -> Option<&str> {
+        match self {
+            Field::Text(text) => Some(text),
+            Field::Absent => Some(""),
+            Field::NoRow | Field::Conflict => None,
+        }
+    }
+}
+
 /// A message with its evidence rows. Its JSON is parsed at most once, and only if a path needs it.
 pub(crate) struct Fields<'a> {
     pub(crate) message: &'a Message,
@@ -269,6 +280,20 @@ impl<'a> From<Option<Cow<'a, str>>> for Field<'a> {
     fn from(value: Option<Cow<'a, str>>) -> Self {
         value.filter(|it| !it.is_empty()).map_or(Field::Absent, Field::Text)
     }
+}
+
+/// The words of a path in lowercase, so that `body.userId` has `body`, `user` and `id`.
+pub(crate) fn words_of(path: &str) -> Vec<String> {
+    let mut spaced = String::new();
+    let mut follows_lowercase = false;
+    for letter in path.chars() {
+        if letter.is_ascii_uppercase() && follows_lowercase {
+            spaced.push(' ');
+        }
+        follows_lowercase = letter.is_ascii_lowercase();
+        spaced.push(letter.to_ascii_lowercase());
+    }
+    spaced.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).map(str::to_owned).collect()
 }
 
 /// The queue, topic or stream that the message came from.

@@ -124,9 +124,23 @@ pub(crate) struct RuleSet {
 
 #[derive(Clone, Debug)]
 struct CompiledRule {
-    /// For each condition, an index into `RuleSet::paths` and the accepted values.
-    conditions: Vec<(usize, BTreeSet<String>)>,
+    conditions: Vec<Condition>,
     scope: Scope,
+}
+
+/// One path of a rule's `where`.
+#[derive(Clone, Debug)]
+pub(crate) struct Condition {
+    /// An index into [`RuleSet::paths`].
+    pub(crate) path: usize,
+    pub(crate) accepted: BTreeSet<String>,
+}
+
+impl Condition {
+    /// `values` is the result of [`RuleSet::values`].
+    pub(crate) fn is_met(&self, values: &[Field<'_>]) -> bool {
+        values[self.path].compared_text().is_some_and(|text| self.accepted.contains(text))
+    }
 }
 
 impl RuleSet {
@@ -150,7 +164,7 @@ impl RuleSet {
                     Target::Column { .. } => values.iter().map(|it| fold_boolean(it).to_owned()).collect(),
                     _ => values.clone(),
                 };
-                conditions.push((set.index_of(path), values));
+                conditions.push(Condition { path: set.index_of(path), accepted: values });
             }
             let mut scope = rule.terms.scope(options, now)?;
             scope.counts_own_redrives =
@@ -195,7 +209,27 @@ impl RuleSet {
 
     /// The paths in the `where` of the rule at this index.
     pub(crate) fn paths_of(&self, rule: usize) -> impl Iterator<Item = &Path> {
-        self.rules[rule].conditions.iter().map(|(path, _)| &self.paths[*path])
+        self.conditions(rule).iter().map(|it| &self.paths[it.path])
+    }
+
+    pub(crate) fn conditions(&self, rule: usize) -> &[Condition] {
+        &self.rules[rule].conditions
+    }
+
+    /// The indexes of the rules that can hold a message.
+    pub(crate) fn that_can_hold(&self) -> Vec<usize> {
+        (0..self.rules.len()).filter(|at| self.rules[*at].scope.clone().can_hold()).collect()
+    }
+
+    /// Every value that a rule names at this path. A column's name can be written in any case.
+    pub(crate) fn values_named_at(&self, path: &Path) -> BTreeSet<&str> {
+        let is_same_field = |other: &Path| match path.target {
+            Target::Column { .. } => other.target == path.target,
+            _ => other == path,
+        };
+        let conditions = self.rules.iter().flat_map(|rule| &rule.conditions);
+        let there = conditions.filter(|it| is_same_field(&self.paths[it.path]));
+        there.flat_map(|it| &it.accepted).map(String::as_str).collect()
     }
 
     /// The paths at which missing values could let a message pass: those of a rule that can hold messages but matched none, and
@@ -203,7 +237,7 @@ impl RuleSet {
     pub(crate) fn paths_relied_on<'a>(&'a self, matches: &'a [usize]) -> impl Iterator<Item = &'a Path> {
         self.rules.iter().zip(matches).flat_map(move |(rule, matches)| {
             let is_idle = *matches == 0 && rule.scope.clone().can_hold();
-            rule.conditions.iter().filter_map(move |(path, accepted)| {
+            rule.conditions.iter().filter_map(move |Condition { path, accepted }| {
                 let path = &self.paths[*path];
                 (is_idle || matches!(path.target, Target::HasRow { .. }) && accepted.contains("no"))
                     .then_some(path)
@@ -219,15 +253,16 @@ impl RuleSet {
         self.decisive_columns[join].iter().any(|column| fields.cell(join, *column) == Field::Conflict)
     }
 
-    /// The indexes of the rules that select a message.
-    pub(crate) fn matching(&self, fields: &Fields<'_>) -> Vec<usize> {
-        let values: Vec<_> = self.paths.iter().map(|path| fields.get(path)).collect();
-        let is_met = |(path, accepted): &(usize, BTreeSet<String>)| match &values[*path] {
-            Field::Text(text) => accepted.contains(&**text),
-            Field::Absent => accepted.contains(""),
-            Field::NoRow | Field::Conflict => false,
-        };
-        (0..self.rules.len()).filter(|at| self.rules[*at].conditions.iter().all(is_met)).collect()
+    /// A message's value at each of [`RuleSet::paths`].
+    pub(crate) fn values<'f>(&self, fields: &'f Fields<'_>) -> Vec<Field<'f>> {
+        self.paths.iter().map(|path| fields.get(path)).collect()
+    }
+
+    /// The indexes of the rules that select a message with these [values](RuleSet::values).
+    pub(crate) fn matching(&self, values: &[Field<'_>]) -> Vec<usize> {
+        (0..self.rules.len())
+            .filter(|rule| self.conditions(*rule).iter().all(|it| it.is_met(values)))
+            .collect()
     }
 
     /// Merges the statements of these rules, and fills the gaps from the blanket statements.

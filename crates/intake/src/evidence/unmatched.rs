@@ -2,22 +2,16 @@
 //!
 //! A wrong file or a misspelled path looks like an absence of evidence, so the user must record that it is expected.
 
-use crate::Notice;
 use crate::decide::results::Results;
 use crate::evidence::options::Settings;
 use crate::evidence::path::{Path, Target};
 use crate::evidence::terms::EXPECT_UNMATCHED;
+use crate::{Notice, Terms};
 
 /// A notice for each unmatched file or path that a rule depends on, unless `expect-unmatched` names it. `unseen` are the
 /// paths at which no message has a value.
 pub(crate) fn unconfirmed(settings: &Settings, results: &Results, unseen: &[&Path]) -> Vec<Notice> {
-    let terms = &settings.terms;
-    // A name can itself contain a comma, so search the joined list as well as its items.
-    let list = format!(",{},", terms.values(EXPECT_UNMATCHED).join(","));
-    let is_expected = |name: &str| {
-        list.contains(&format!(",{name},"))
-            || terms.items(EXPECT_UNMATCHED).any(|it| it.rsplit(['/', '\\']).next() == Some(name))
-    };
+    let is_expected = |name: &str| is_expected(&settings.terms, name);
     let mut notices = Vec::new();
     for path in settings.rules.paths_relied_on(&results.rule_matches).filter(|it| !is_expected(&it.text)) {
         let file = match path.target {
@@ -35,4 +29,12 @@ pub(crate) fn unconfirmed(settings: &Settings, results: &Results, unseen: &[&Pat
         }
     }
     notices
+}
+
+/// Whether the term `expect-unmatched` names this path or file.
+pub(crate) fn is_expected(terms: &Terms, name: &str) -> bool {
+    // A name can itself contain a comma, so search the joined list as well as its items.
+    let list = format!(",{},", terms.values(EXPECT_UNMATCHED).join(","));
+    list.contains(&format!(",{name},"))
+        || terms.items(EXPECT_UNMATCHED).any(|it| it.rsplit(['/', '\\']).next() == Some(name))
 }

@@ -208,8 +208,9 @@ impl Analysis<'_> {
         results.unconfirmed.iter().chain(&self.settings.notices).cloned().chain(others).collect()
     }
 
-    /// The evidence files and paths that match no message although a rule depends on them. Any such entry holds every message
-    /// until the term `expect-unmatched` names it.
+    /// The evidence files and paths that match no message although a rule depends on them, and the paths at which only a
+    /// value's spelling keeps a rule from holding a message. Any such entry holds every message until the term
+    /// `expect-unmatched` names it.
     pub fn unconfirmed(&self) -> &[Notice] {
         &self.results.unconfirmed
     }

@@ -20,6 +20,12 @@ pub use command::{Unavailable, body, command};
 #[doc(hidden)]
 pub mod internal {
     pub use super::holds::{Phrasing, cause_label, why};
+    use super::{Analysis, Options, Report};
+
+    /// The sentence for each of the analysis's notices, in their order.
+    pub fn notices(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
+        Report { analysis, options }.notices(&|value| options.display(value))
+    }
 }
 
 use crate::redaction::secret_label;
@@ -165,10 +171,9 @@ pub fn held_alerts(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
 
 /// The lines to show beside output that has no place for them, such as CSV: how the ledger matched, and warnings about the options.
 pub fn remarks(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
-    let notices = Report { analysis, options }.notices(&|value| options.display(value));
     ledger_summary(analysis, options.language)
         .into_iter()
-        .chain(notices)
+        .chain(internal::notices(analysis, options))
         .chain(held_alerts(analysis, options))
         .collect()
 }

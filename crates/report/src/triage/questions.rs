@@ -4,6 +4,7 @@ use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, id};
 use crate::redaction::hide_secret_fields;
 use crate::{Color, Table, redact, shell_word, write_json};
+use intake::internal::has_misspelling;
 use intake::{Overview, Question, Reason};
 use lifecycle::Gate;
 use std::collections::BTreeSet;
@@ -34,7 +35,9 @@ pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<
                     .unconfirmed()
                     .iter()
                     .map(|it| format!("--expect-unmatched {}", argument(report, &it.subject)));
-                (report.lookup("answer", "ask_unmatched"), flags.collect::<Vec<_>>().join(" "))
+                let question =
+                    if has_misspelling(report.analysis) { "ask_spelling" } else { "ask_unmatched" };
+                (report.lookup("answer", question), flags.collect::<Vec<_>>().join(" "))
             }
             (Question::Effect, _) => {
                 (report.lookup("report", "confirm_effect"), effect_answer(report, &rules))

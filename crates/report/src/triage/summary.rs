@@ -2,7 +2,9 @@
 
 use super::holds::{Phrasing, cause_label};
 use super::{Report, ledger_summary};
-use intake::{Cause, MessageGroup, Outcome, Overview, Reason, Row};
+use crate::redaction::hide_secret_fields;
+use intake::internal::{Spellings, spellings};
+use intake::{Cause, MessageGroup, Notice, Outcome, Overview, Reason, Row};
 use lifecycle::{Gate, REDRIVE_GATES};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -167,10 +169,26 @@ impl Report<'_> {
 
     /// Warnings about the options and the evidence files.
     pub(super) fn notices(&self, quote: Quote<'_>) -> Vec<String> {
-        let notices = self.analysis.notices().into_iter();
-        notices
-            .map(|it| self.format(&format!("notice.{}", it.code), &[("subject", &quote(&it.subject))]))
-            .collect()
+        self.analysis.notices().iter().map(|notice| self.notice(notice, quote)).collect()
+    }
+
+    pub(super) fn notice(&self, notice: &Notice, quote: Quote<'_>) -> String {
+        let key = format!("notice.{}", notice.code);
+        // A rule's `where` is JSON, and can have the value of a field that is named like a secret.
+        let subject = if notice.code == "unmatched_rule" && self.options.redact {
+            quote(&hide_secret_fields(&notice.subject, self.options.language))
+        } else {
+            quote(&notice.subject)
+        };
+        let Some(Spellings { path, in_rule, in_message }) = spellings(self.analysis, notice) else {
+            return self.format(&key, &[("subject", &subject)]);
+        };
+        // The quotation marks show the spaces around a value.
+        let shown = |value| quote(&format!("\"{}\"", self.options.display_field(path, value)));
+        self.format(
+            &key,
+            &[("subject", &subject), ("in_rule", &shown(in_rule)), ("in_message", &shown(in_message))],
+        )
     }
 
     /// The notices, then each warning once with the messages that have it.

@@ -9,7 +9,7 @@ import type { BenchText } from './words.en.ts';
 const remainder = (listed: unknown[], total: number, words: BenchText) =>
   total > listed.length ? html`<p class="note">${words.findings.more(count(total - listed.length))}</p>` : nothing;
 
-/** The button that records that a file or path is expected to match no message. */
+/** The button that records that a file or path is expected to match no message, or that two spellings are different values. */
 function expectButton({ words, session, focus }: Context, notice: TriageNotice | undefined): unknown {
   if (!notice?.code.startsWith('unconfirmed_')) return nothing;
   const record = async () => {
@@ -17,7 +17,8 @@ function expectButton({ words, session, focus }: Context, notice: TriageNotice |
     await session.settled();
     focus('[data-term=expect-unmatched] input');
   };
-  return html` <button class="link" @click=${record}>${words.findings.expect(notice.subject)}</button>`;
+  const label = notice.code === 'unconfirmed_spelling' ? words.findings.expectSpelling : words.findings.expect(notice.subject);
+  return html` <button class="link" @click=${record}>${label}</button>`;
 }
 
 export function warningsPanel(context: Context, screen: TriageScreen): unknown {

@@ -173,6 +173,7 @@ export const words = {
     missingFile: (file: string) => `The terms file refers to ${file}, which is not open. Add it before you redrive.`,
     more: (count: string) => `The JSON download lists ${count} more.`,
     expect: (name: string) => `Record that ${name} should match nothing`,
+    expectSpelling: 'Record that they are different values',
     calls: 'Tool calls',
     tool: 'Tool',
     arguments: 'Arguments',

@@ -166,6 +166,7 @@ export const words: BenchText = {
     missingFile: (file) => `ไฟล์ terms อ้างถึง ${file} ซึ่งยังไม่ได้เปิด ให้เพิ่มไฟล์นี้ก่อน redrive`,
     more: (count) => `ดูอีก ${count} รายการได้ในไฟล์ JSON`,
     expect: (name) => `บันทึกว่า ${name} ไม่ควรตรงกับข้อความใดอยู่แล้ว`,
+    expectSpelling: 'บันทึกว่าเป็นคนละค่ากัน',
     calls: 'การเรียก tool',
     tool: 'Tool',
     arguments: 'อาร์กิวเมนต์',

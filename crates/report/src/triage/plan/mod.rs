@@ -5,8 +5,9 @@
 mod commands;
 mod manifest;
 
+use super::Report;
 use crate::{Format, Options, write_json};
-use intake::internal::may_be_copy;
+use intake::internal::{has_misspelling, may_be_copy};
 use intake::{Analysis, Broker, Cause, Standing};
 use manifest::{Held, Identity, Manifest, Planned};
 use serde::Serialize;
@@ -152,7 +153,15 @@ fn write_plan(
 
 /// Why [`write()`] refuses to write a plan, and what to do; `None` if it does not.
 pub fn refusal(analysis: &Analysis<'_>, options: &Options) -> Option<String> {
-    let names: Vec<_> = analysis.unconfirmed().iter().map(|it| options.display(&it.subject)).collect();
-    (!names.is_empty())
-        .then(|| super::MESSAGES.format(options.language, "report.no_plan", &[("names", &names.join(", "))]))
+    let (unconfirmed, report) = (analysis.unconfirmed(), Report { analysis, options });
+    if unconfirmed.is_empty() {
+        return None;
+    }
+    if has_misspelling(analysis) {
+        let reasons: Vec<_> =
+            unconfirmed.iter().map(|it| report.notice(it, &|value| options.display(value))).collect();
+        return Some(report.format("report.no_plan_because", &[("reasons", &reasons.join("\n"))]));
+    }
+    let names: Vec<_> = unconfirmed.iter().map(|it| options.display(&it.subject)).collect();
+    Some(report.format("report.no_plan", &[("names", &names.join(", "))]))
 }
