@@ -90,7 +90,8 @@ pub mod internal {
     pub use crate::decide::field_role::FieldRole;
     pub use crate::decide::labels::Labels;
     pub use crate::decide::likeness::Likeness;
-    pub use crate::decide::possible_copy::{is_assumed, may_be_copy, possible_copies};
+    pub use crate::decide::phrasing::Phrasing;
+    pub use crate::decide::possible_copy::may_be_copy;
     pub use crate::evidence::spelling::{Spellings, has_misspelling, spellings};
     pub use crate::evidence::terms::{HOLD_COPIES, NOT_COPIES, ONE_PER_PAYLOAD};
     pub use crate::summary::copies::{

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 
 from .console import MAX_LISTED, Console, listed
+from .identity import Identity
 from .plan import Entry, Planned
 
 
@@ -23,16 +24,19 @@ def say_possible_copies(entries: Iterable[Entry], outcomes: dict[Entry, str], co
         console.say("possible_copies", numbers=numbers_of(possible))
 
 
-def say_conflicts(held: Iterable[Entry], console: Console) -> None:
+def say_conflicts(held: Iterable[Entry], identity: Identity, console: Console) -> None:
     """Archiving every held message would lose an operation whose messages have different bodies."""
     by_operation: dict[str, list[Entry]] = defaultdict(list)
     for entry in held:
         if entry.cause == "conflict" and entry.operation_id:
             by_operation[entry.operation_id].append(entry)
-    conflicts = [
-        f"{operation} ({numbers_of(entries)})"
-        for operation, entries in by_operation.items()
-        if len({entry.sha256 for entry in entries}) > 1
-    ]
-    if conflicts:
-        console.say("next_conflict", operations=listed(conflicts))
+    unsent: list[str] = []
+    sent: list[str] = []
+    for operation, entries in by_operation.items():
+        if len({entry.sha256 for entry in entries}) > 1:
+            was_sent = any(map(identity.was_sent_with_other_body, entries))
+            (sent if was_sent else unsent).append(f"{operation} ({numbers_of(entries)})")
+    if unsent:
+        console.say("next_conflict", operations=listed(unsent))
+    if sent:
+        console.say("sent_conflict", operations=listed(sent))

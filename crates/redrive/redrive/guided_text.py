@@ -14,10 +14,6 @@ GUIDED_TEXT: dict[str, tuple[str, str]] = {
         "It is gone, in flight, or behind a held FIFO message. Wait, and run the command again.",
         "ข้อความนี้ไม่อยู่แล้ว ยัง in flight หรืออยู่หลังข้อความ FIFO ที่ Hold ไว้ ให้รอแล้วรันคำสั่งอีกครั้ง",
     ),
-    "conflict": (
-        "Its operation ID was redriven with another body. If this is another event, choose another ID field.",
-        "operation ID นี้เคยถูก redrive ด้วย body อื่น หากเป็นคนละ event ให้เลือกฟิลด์ ID อื่น",
-    ),
     "other_queue": (
         f"Its operation was redriven to {{queue}}. {AGAIN[0]}",
         f"operation นี้ถูก redrive ไปยัง {{queue}} แล้ว {AGAIN[1]}",

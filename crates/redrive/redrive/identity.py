@@ -5,7 +5,7 @@ from collections import Counter
 from .broker import Broker, Message
 from .console import RefusalError
 from .ledger import CLOCK_SKEW, Attempt, Ledger
-from .plan import LABEL_PREFIX, Planned
+from .plan import LABEL_PREFIX, Entry, Planned
 from .sqs_origin import request_id
 
 
@@ -78,6 +78,10 @@ class Identity:
         redrives = max((it.redrive for it in (*own, parent) if it), default=0)
         if redrives > entry.redrives:
             raise RefusalError("stale_plan" if message else "duplicate", redrives=redrives)
+
+    def was_sent_with_other_body(self, entry: Entry) -> bool:
+        attempts = self.ledger.by_operation[entry.operation_id] if entry.operation_id else []
+        return any(self.counts_for(it, entry.source) and it.sha256 not in {None, entry.sha256} for it in attempts)
 
     def has_failure_id(self, entry: Planned, message: Message) -> bool:
         return self.broker.has_unique_ids and request_id(message.record) == entry.operation_id

@@ -67,7 +67,7 @@ class Reconciliation:
 
     def __init__(self, plan: Plan, queue: Queue, scan: Scan, reasons: dict[Entry, str]) -> None:
         self.plan, self.queue, self.scan, self.reasons = plan, queue, scan, reasons
-        identity = Identity(queue.ledger, queue.broker)
+        self.identity = identity = Identity(queue.ledger, queue.broker)
         live = {match.entry for match in scan.remaining.values()}
         strangers = [message for message, match in scan.remaining.items() if match.entry is None]
         returned = {identity.parent(message) for message in strangers}
@@ -120,7 +120,7 @@ class Reconciliation:
         states = {entry.number: account.state for entry, account in self.accounts.items()}
         console.event("states", states=states, left=left, others=others, unseen=unseen, **self.facts())
         self.stock.report_returns()
-        say_conflicts(held, console)
+        say_conflicts(held, self.identity, console)
         say_possible_copies(held, self.reasons, console)
         for advice, count in (
             ("next_run", self.counts["pending"] + self.count_unread_planned()),

@@ -358,10 +358,10 @@ TEXT: dict[str, tuple[str, str]] = {
     ),
     "record": ("record {number} ({operation}) {outcome}: {text}", "รายการที่ {number} ({operation}) {outcome}: {text}"),
     "conflict": (
-        "This operation was redriven to the same queue with a different body. Decide which body is right. Then "
-        "archive this message, or triage it again with an --operation path that tells the two apart.",
-        "operation นี้เคยถูก redrive ไปยังคิวเดียวกันด้วย body อื่น ให้ตัดสินว่า body ใดถูกต้อง แล้ว archive ข้อความนี้ หรือคัดแยกใหม่ด้วย "
-        "--operation ที่แยกสองข้อความออกจากกันได้",
+        "This operation ID was already sent to the same queue with another body, so check at the producer. Another "
+        "ID field would send this as a new operation.",
+        "เคยส่ง operation ID นี้ไปยังคิวเดียวกันด้วย body อื่นแล้ว จึงให้ตรวจกับ producer หากเปลี่ยนฟิลด์ ID "
+        "ข้อความนี้จะถูกส่งเป็น operation ใหม่",
     ),
     "other_queue": (
         "This operation was redriven to {queue}, and this copy was not sent. If the queues' side effects are "
@@ -513,6 +513,12 @@ TEXT: dict[str, tuple[str, str]] = {
     "queue_unseen": (
         "Could not be read, because another client holds them: {count}.",
         "มี {count} ข้อความที่อ่านไม่ได้ เพราะ client อื่นถืออยู่",
+    ),
+    "sent_conflict": (
+        "These operation IDs were already sent with another body: {operations}. Check at the producer. Archiving "
+        "releases none of the new bodies, and another ID field would send them as new operations.",
+        "เคยส่ง operation ID เหล่านี้ด้วย body อื่นแล้ว: {operations} ให้ตรวจกับ producer ทั้งนี้การ archive ไม่ช่วยให้ส่ง body "
+        "ใหม่ได้ และหากเปลี่ยนฟิลด์ ID ข้อความเหล่านี้จะถูกส่งเป็น operation ใหม่",
     ),
     "next_conflict": (
         "These operation IDs have different bodies: {operations}. If the messages with one ID are one operation, "

@@ -6,7 +6,7 @@ use super::message::MessageView;
 use super::{id, sentence};
 use intake::{Analysis, Cause, Overview, Row, Selector, ToolCall};
 use report::Options;
-use report::triage::internal::cause_label;
+use report::triage::internal::{cause_label, shared_reason};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -178,7 +178,9 @@ impl TriageScreen {
             causes: causes
                 .map(|cause| (cause.id(), cause_label(cause, &overview.outcomes, language)))
                 .collect(),
-            reasons: reasons.map(|reason| (reason.id(), sentence("why", reason, language))).collect(),
+            reasons: reasons
+                .map(|reason| (reason.id(), shared_reason(reason, &overview.outcomes, language).to_owned()))
+                .collect(),
             answer: stopped.map_or("redrive", |(gate, _)| gate.reason().code()),
             ledger: report::triage::ledger_summary(analysis, language),
             notices: notices.chain(report::triage::held_alerts(analysis, &options)).collect(),

@@ -14,6 +14,7 @@ mod operation_ids;
 mod possible_copies;
 mod regressions;
 mod rule_spelling;
+mod sent_ids;
 mod several_keys;
 mod trace_attributes;
 

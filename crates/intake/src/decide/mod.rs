@@ -27,6 +27,7 @@
 //! | Another message from its queue has its ID and body, or is an identical job | The original is sent; the others are `second_copy` | `siblings::mark_shared_operations` |
 //! | It has that ID and body, but other attributes | The same, and reports say that it may be a copy | `Copies::with_equal_attributes` |
 //! | Another message from its queue has its ID, and another body | All are `two_bodies`, unless a term holds them as copies and they have one trace context and key | `siblings::mark_shared_operations` |
+//! | Their ID was also sent with another body | The same, and reports say so | `Phrasing::of` |
 //! | It may be a copy of another message from its queue | `second_copy` with `hold-copies`; otherwise sent, with a warning | `Publishes::sets` |
 //! | A copy in the export had its side effect, or may have | `copy_took_effect` or `copy_effect_unknown` | `Sibling::fails` |
 
@@ -68,6 +69,7 @@ pub(crate) mod suggestion;
 pub(crate) mod verdict;
 pub(crate) mod row;
 pub(crate) mod reason;
+pub(crate) mod phrasing;
 pub(crate) mod cause;
 pub(crate) mod question;
 pub(crate) mod resend;

@@ -4,7 +4,7 @@
 //! may be a real payment, so no report may call it a duplicate, although its cause and reason have a duplicate's codes.
 
 use crate::decide::siblings::Sibling;
-use crate::{Outcome, Reason, Row};
+use crate::{Reason, Row};
 
 /// What is true of a message only because it is paired with another that may be a separate operation.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
@@ -37,7 +37,7 @@ impl Assumed {
 }
 
 /// Whether this reason of a row holds only if the message is a copy, which nobody has established.
-pub fn is_assumed(row: &Row, reason: Reason) -> bool {
+pub(crate) fn is_assumed(row: &Row, reason: Reason) -> bool {
     let assumed = row.profile.assumed;
     match reason {
         Reason::AlreadyRedriven => assumed.copy_of_send,
@@ -47,13 +47,8 @@ pub fn is_assumed(row: &Row, reason: Reason) -> bool {
     }
 }
 
-/// Whether the reason that a row is reported with [is assumed](is_assumed).
+/// Whether the reason that a row is reported with holds only if it is a copy.
 pub fn may_be_copy(row: &Row) -> bool {
     row.profile.assumed != Assumed::default()
         && row.deciding().is_some_and(|(_, reason)| is_assumed(row, reason))
-}
-
-/// How many of an outcome's messages [may be copies](may_be_copy).
-pub fn possible_copies(outcome: &Outcome) -> usize {
-    outcome.possible_copies
 }

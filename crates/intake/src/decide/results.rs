@@ -24,7 +24,7 @@ use crate::evidence::spelling::{NearMatch, SpellingCheck, Spellings, UNCONFIRMED
 use crate::evidence::unmatched;
 use crate::summary::grouping::{Grouper, Grouping};
 use crate::{
-    Broken, Broker, ExportSummary, JoinSummary, Message, Notice, Place, ReadErrorCode, Row, Source,
+    Broken, Broker, ExportSummary, JoinSummary, Message, Notice, Place, ReadErrorCode, Reason, Row, Source,
     Unreadable, Verdict, WarningCode,
 };
 use std::collections::BTreeMap;
@@ -231,6 +231,7 @@ impl<'a> Pass<'a> {
             independent: scope.independent.as_ref().map(|it| it.value),
             batch: BatchEvidence::default(),
             assumed: Assumed { copy_of_send: verdict.is_assumed_copy, ..Assumed::default() },
+            was_sent_with_other_body: verdict.gates.iter().any(|it| it.reason == Reason::LedgerOtherBody),
             is_fifo: message.ordering_key.is_some() && message.broker() == Some(Broker::Sqs),
             system: message.system,
             queue: queue(&message).map(|name| strings.intern(name)),

@@ -39,6 +39,8 @@ pub(crate) struct Profile {
     pub(crate) independent: Option<bool>,
     pub(crate) batch: BatchEvidence,
     pub(crate) assumed: Assumed,
+    /// Whether its operation ID was sent with another body. A conflict within the export can replace that reason.
+    pub(crate) was_sent_with_other_body: bool,
     /// Whether the message is in an SQS FIFO queue.
     pub(crate) is_fifo: bool,
     pub(crate) system: System,

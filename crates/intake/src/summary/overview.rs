@@ -1,7 +1,7 @@
 //! Summarizes an analysis: groups, results by cause, open questions and suggested values for the options.
 
 use crate::decide::identity::is_deduplication_id;
-use crate::decide::possible_copy::may_be_copy;
+use crate::decide::phrasing::Phrasing;
 use crate::decide::publishes::EqualPayloads;
 use crate::evidence::path::{body_paths, in_json};
 use crate::evidence::terms::EXPECT_UNMATCHED;
@@ -114,9 +114,12 @@ pub struct Outcome {
     pub reason: Option<Reason>,
     /// The number of messages.
     pub count: usize,
-    /// How many of them only a term holds as copies.
+    /// How many of them have [`Phrasing::PossibleCopy`].
     #[serde(skip)]
     pub(crate) possible_copies: usize,
+    /// How many of them have [`Phrasing::AlreadySent`].
+    #[serde(skip)]
+    pub(crate) already_sent: usize,
 }
 
 /// A question whose answer can change a result.
@@ -255,7 +258,16 @@ impl Analysis<'_> {
             || rows().filter_map(Row::created).map(|at| self.now().saturating_sub(at).div_euclid(1_000_000));
         let outcomes = total(rows().map(|row| {
             let (gate, reason) = row.deciding().unzip();
-            Outcome { cause: row.cause(), gate, reason, count: 1, possible_copies: may_be_copy(row).into() }
+            let phrasing = reason.map(|it| Phrasing::of(row, it));
+            let one_if = |it| usize::from(phrasing == Some(it));
+            Outcome {
+                cause: row.cause(),
+                gate,
+                reason,
+                count: 1,
+                possible_copies: one_if(Phrasing::PossibleCopy),
+                already_sent: one_if(Phrasing::AlreadySent),
+            }
         }));
         MessageGroup {
             values: key.values.clone(),
@@ -295,6 +307,7 @@ fn total(outcomes: impl Iterator<Item = Outcome>) -> Vec<Outcome> {
             Some(total) => {
                 total.count += outcome.count;
                 total.possible_copies += outcome.possible_copies;
+                total.already_sent += outcome.already_sent;
             }
             None => totals.push(outcome),
         }

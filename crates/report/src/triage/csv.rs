@@ -1,8 +1,9 @@
 //! The triage report as CSV: one row per message, then one per unreadable record.
 
-use super::holds::{Phrasing, why};
+use super::holds::why;
 use super::{Report, decision, id};
 use crate::CsvWriter;
+use intake::internal::Phrasing;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 

@@ -2,40 +2,27 @@
 
 use super::MESSAGES;
 use crate::Language;
-use intake::internal::{is_assumed, possible_copies};
+use intake::internal::Phrasing;
 use intake::{Cause, Outcome, Reason, Row};
-
-/// Which catalog section has the sentence for a reason.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Phrasing {
-    /// The reason's own sentence.
-    Plain,
-    /// The reason holds only if the message is a copy, which nobody has established.
-    PossibleCopy,
-}
-
-impl Phrasing {
-    /// The phrasing of one of a row's reasons.
-    pub fn of(row: &Row, reason: Reason) -> Self {
-        if is_assumed(row, reason) { Phrasing::PossibleCopy } else { Phrasing::Plain }
-    }
-
-    /// The name of the section.
-    pub fn section(self) -> &'static str {
-        match self {
-            Phrasing::Plain => "why",
-            Phrasing::PossibleCopy => "possible_copy",
-        }
-    }
-
-    pub(super) fn sentence(self, reason: Reason, language: Language) -> &'static str {
-        super::sentence(self.section(), reason.id(), language).unwrap_or(reason.id())
-    }
-}
 
 /// Why a row passes or fails a gate.
 pub fn why(row: &Row, reason: Reason, language: Language) -> &'static str {
-    Phrasing::of(row, reason).sentence(reason, language)
+    reason_sentence(reason, Phrasing::of(row, reason), language)
+}
+
+pub(super) fn reason_sentence(reason: Reason, phrasing: Phrasing, language: Language) -> &'static str {
+    super::sentence(phrasing.section(), reason.id(), language).unwrap_or(reason.id())
+}
+
+/// One sentence for all the messages that have `reason` among these outcomes. Its advice must be safe for each of them.
+pub fn shared_reason(reason: Reason, outcomes: &[Outcome], language: Language) -> &'static str {
+    let outcomes = outcomes.iter().filter(|it| it.reason == Some(reason));
+    let total: usize = outcomes.clone().map(|it| it.count).sum();
+    match outcomes.map(|it| Phrasing::AlreadySent.count(it)).sum::<usize>() {
+        0 => reason_sentence(reason, Phrasing::Plain, language),
+        count if count == total => reason_sentence(reason, Phrasing::AlreadySent, language),
+        _ => MESSAGES.get(language, "already_sent.mixed"),
+    }
 }
 
 /// The label of the messages that have `cause` among these outcomes.
@@ -43,7 +30,7 @@ pub fn cause_label(cause: Cause, outcomes: &[Outcome], language: Language) -> St
     let outcomes = outcomes.iter().filter(|it| it.cause == cause);
     let total: usize = outcomes.clone().map(|it| it.count).sum();
     let label = super::lookup("cause", cause, language);
-    match outcomes.map(possible_copies).sum::<usize>() {
+    match outcomes.map(|it| Phrasing::PossibleCopy.count(it)).sum::<usize>() {
         0 => label,
         count if count == total => MESSAGES.get(language, "possible_copy.label").to_owned(),
         _ => MESSAGES.format(language, "possible_copy.mixed_label", &[("cause", &label)]),

@@ -1,10 +1,11 @@
 //! The incident note on several messages, in Markdown: the groups, what was stated, and the held messages by cause.
 
-use super::holds::{Phrasing, cause_label};
+use super::holds::cause_label;
 use super::note::{quote, timestamp, write_list};
 use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, describe_selector, tool_calls};
 use crate::markdown;
+use intake::internal::Phrasing;
 use intake::{Cause, Overview, Reason, Row};
 use lifecycle::Gate;
 use std::collections::{BTreeMap, BTreeSet};

@@ -19,7 +19,7 @@ pub use command::{Unavailable, body, command};
 /// For the CLI and the page. It is not released.
 #[doc(hidden)]
 pub mod internal {
-    pub use super::holds::{Phrasing, cause_label, why};
+    pub use super::holds::{cause_label, shared_reason, why};
     use super::{Analysis, Options, Report};
 
     /// The sentence for each of the analysis's notices, in their order.
@@ -30,6 +30,7 @@ pub mod internal {
 
 use crate::redaction::secret_label;
 use crate::{Catalog, Format, Language, Options, Table, printable};
+use intake::internal::Phrasing;
 use intake::{
     Analysis, Comparison, Detail, Differences, Error, Message, MessageGroup, Reason, Row, Selector, System,
 };
@@ -161,7 +162,7 @@ pub fn describe_body(message: &Message, options: &Options, max: usize) -> Option
 
 /// The gate that holds a message, and why.
 pub fn explain(analysis: &Analysis<'_>, hold: (Gate, Reason), options: &Options) -> String {
-    Report { analysis, options }.explain(hold, holds::Phrasing::Plain)
+    Report { analysis, options }.explain(hold, Phrasing::Plain)
 }
 
 /// When the broker deletes the first held message, and which FIFO message groups held messages block.

@@ -1,9 +1,9 @@
 //! The phrases and tallies that the terminal report and the incident note share.
 
-use super::holds::{Phrasing, cause_label};
+use super::holds::{cause_label, reason_sentence};
 use super::{Report, ledger_summary};
 use crate::redaction::hide_secret_fields;
-use intake::internal::{Spellings, spellings};
+use intake::internal::{Phrasing, Spellings, spellings};
 use intake::{Cause, MessageGroup, Notice, Outcome, Overview, Reason, Row};
 use lifecycle::{Gate, REDRIVE_GATES};
 use std::collections::{BTreeMap, BTreeSet};
@@ -139,7 +139,7 @@ impl Report<'_> {
             &[
                 ("number", &number),
                 ("gate", &self.lookup("gate", gate)),
-                ("why", &phrasing.sentence(reason, self.options.language)),
+                ("why", &reason_sentence(reason, phrasing, self.options.language)),
             ],
         )
     }

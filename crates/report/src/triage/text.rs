@@ -1,10 +1,9 @@
 //! The triage report for a terminal: what is in the export, why messages are held, and what to answer next.
 
-use super::holds::Phrasing;
 use super::summary::MAX_GROUPS;
 use super::{Report, differences, questions, tool_calls};
 use crate::{Color, Table};
-use intake::internal::possible_copies;
+use intake::internal::Phrasing;
 use intake::{Cause, MessageGroup, Overview};
 use std::io::{self, Write};
 use std::iter;
@@ -131,21 +130,16 @@ fn causes(report: &Report<'_>, overview: &Overview) -> Vec<String> {
     let mut table = Table::default();
     for outcome in overview.outcomes.iter().filter(|it| it.cause != Cause::Unanswered) {
         let Some(hold) = outcome.gate.zip(outcome.reason) else { continue };
-        let possible = possible_copies(outcome);
-        let certain = outcome.count - possible;
-        if certain > 0 {
-            table.row([
-                certain.to_string(),
-                report.lookup("cause", outcome.cause),
-                report.explain(hold, Phrasing::Plain),
-            ]);
-        }
-        if possible > 0 {
-            table.row([
-                possible.to_string(),
-                report.lookup("possible_copy", "label"),
-                report.explain(hold, Phrasing::PossibleCopy),
-            ]);
+        for phrasing in [Phrasing::Plain, Phrasing::PossibleCopy, Phrasing::AlreadySent] {
+            let count = phrasing.count(outcome);
+            if count == 0 {
+                continue;
+            }
+            let label = match phrasing {
+                Phrasing::PossibleCopy => report.lookup("possible_copy", "label"),
+                Phrasing::Plain | Phrasing::AlreadySent => report.lookup("cause", outcome.cause),
+            };
+            table.row([count.to_string(), label, report.explain(hold, phrasing)]);
         }
     }
     table.to_string().lines().map(str::to_owned).collect()

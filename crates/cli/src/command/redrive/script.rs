@@ -67,6 +67,7 @@ pub(super) const RESULT: &[&str] = &[
     "retention_length",
     "retention_reject",
     "next_conflict",
+    "sent_conflict",
     "possible_copies",
     "next_archive",
 ];

@@ -5,9 +5,9 @@ use super::{COMMAND, Incident};
 use crate::command::Error;
 use crate::command::context::Source;
 use crate::command::triage::{diagnostic, read_evidence};
+use intake::internal::Phrasing;
 use intake::{Analysis, Ledger, Options, Question, Reason, Row, Selector, Standing};
 use lifecycle::Gate;
-use report::triage::internal::Phrasing;
 use report::triage::sentence;
 use std::collections::BTreeMap;
 
