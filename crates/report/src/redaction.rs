@@ -32,10 +32,11 @@ const DETECTORS: [Detector; 9] = [
         pattern: r"://([^\s/:@]*:[^\s/@]+)@",
         is_valid: |_| true,
     },
+    // A name and its value, also with escaped quotes and in a serialized PHP object, such as a Laravel job.
     Detector {
         kind: "secret",
         may_match: |text| contains_any(text, &["passw", "pwd", "secret", "token", "key", "sig"]),
-        pattern: r#"(?i)(?:password|passwd|pwd|secret|token|(?:api|access|private|secret)[-_]?key|signature|\bsig)["']?\s{0,3}[=:]\s{0,3}("[^"]*"?|'[^']*'?|[^\s,;&}"']+)"#,
+        pattern: r#"(?i)(?:password|passwd|pwd|secret|token|(?:api|access|private|secret)[-_]?key|signature|\bsig)\\*["']?(?:\s{0,3}[=:]\s{0,3}|;s:\d+:)(\\*"[^"]*"?|'[^']*'?|[^\s,;&}"']+)"#,
         is_valid: |_| true,
     },
     Detector {

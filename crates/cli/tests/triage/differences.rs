@@ -68,6 +68,16 @@ fn no_report_shows_the_value_of_a_field_that_is_named_like_a_secret() {
 }
 
 #[test]
+fn a_sample_hides_a_secret_in_a_serialized_php_object() {
+    for command in [r#"O:3:"Job":1:{s:8:"password";s:7:"hunter2";}"#, r#"s:20:"{"token": "hunter2"}";"#] {
+        let text =
+            triage([json!({"id": 1, "command": command}), json!({"id": 2, "command": command})], "", &[])
+                .stdout;
+        assert!(text.contains("[secret hidden]") && !text.contains("hunter2"), "{text}");
+    }
+}
+
+#[test]
 fn a_body_that_was_sent_under_another_id_is_held_until_a_rule_names_it() {
     let body = json!({"order_id": "o-1", "event_id": "e-1"});
     let event = |event| {
