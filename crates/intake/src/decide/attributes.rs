@@ -3,16 +3,18 @@
 //! A difference here releases nothing, because tracing tools give every publish another attribute. It only keeps a report
 //! from calling the held message a duplicate.
 
-use crate::Message;
 use crate::decide::field_role::FieldRole;
 use crate::decide::grouping::short_hash;
 use crate::decide::labels::kind;
+use crate::decide::results::Results;
 use crate::evidence::leaves::{self, Leaves, SNS_ATTRIBUTES};
+use crate::evidence::options::Settings;
+use crate::{Message, Row, Source, System};
 use std::collections::BTreeMap;
 
 /// The producer's headers, attributes and envelope fields. `export` is the text that the message was read from.
 pub(crate) fn of(message: &Message, export: &str) -> Leaves {
-    let mut attributes = leaves::beside_body(message, message.text_in(export));
+    let mut attributes = leaves::beside_body(message, message.place.text_in(export));
     // Only a publisher writes SNS's attributes, whatever their names are.
     attributes
         .values
@@ -20,18 +22,32 @@ pub(crate) fn of(message: &Message, export: &str) -> Leaves {
     attributes
 }
 
-/// Splits the rows by their kind and attributes. A row whose attributes cannot all be read is like no other.
-pub(crate) fn split<'e>(
+/// Splits the rows by their kind and attributes, and keeps the parts that have two or more.
+///
+/// A row whose attributes cannot all be read is like no other.
+pub(crate) fn split(
     rows: &[usize],
-    reread: &dyn Fn(usize) -> Option<(Message, &'e str)>,
+    results: &Results,
+    sources: &[Source<'_>],
+    settings: &Settings,
 ) -> Vec<Vec<usize>> {
+    // Reading a message again takes about as long as deciding on it.
+    if rows.iter().all(|row| has_only_a_body(&results.rows[*row], sources)) {
+        return vec![rows.to_vec()];
+    }
     let mut parts: BTreeMap<u64, Vec<usize>> = BTreeMap::new();
     for &row in rows {
-        let Some((message, export)) = reread(row) else { continue };
+        let Some((message, export)) = results.reread(row, sources, settings) else { continue };
         let attributes = of(&message, export);
         if !attributes.is_incomplete {
             parts.entry(short_hash((kind(&message), attributes.values))).or_default().push(row);
         }
     }
     parts.into_values().filter(|part| part.len() > 1).collect()
+}
+
+/// Whether this is a plain SQS message without `MessageAttributes`, which a Lambda event calls `messageAttributes`.
+fn has_only_a_body(row: &Row, sources: &[Source<'_>]) -> bool {
+    let record = row.place.text_in(sources[row.input()].export.text());
+    row.system() == System::SQS && !record.contains("essageAttributes")
 }

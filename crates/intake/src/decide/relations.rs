@@ -1,6 +1,5 @@
 //! What the other messages of an export say about each one, once all are read.
 
-use crate::decide::attributes;
 use crate::decide::copies::Copies;
 use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::BatchEvidence;
@@ -9,7 +8,7 @@ use crate::decide::possible_copy::Relation;
 use crate::decide::publishes::EqualPayloads;
 use crate::decide::row::Profile;
 use crate::decide::siblings::{BatchContext, compare};
-use crate::{Message, Reason, Row};
+use crate::{Reason, Row};
 use lifecycle::Gate;
 
 /// The result of comparing an export's rows with each other.
@@ -37,20 +36,19 @@ impl ByRow {
 
 impl Relations {
     /// `fingerprints` has that of each row. `held_sets` are the sets whose copies the terms hold.
-    pub(super) fn find<'e>(
+    pub(super) fn find(
         rows: &[Row],
         fingerprints: &[&Fingerprint],
         held_sets: &[EqualPayloads],
         has_effect_rules: bool,
-        reread: &dyn Fn(usize) -> Option<(Message, &'e str)>,
+        split_by_attributes: &dyn Fn(&[usize]) -> Vec<Vec<usize>>,
     ) -> Self {
         let by_row = |copies: &Copies| ByRow {
             contexts: compare(fingerprints, copies),
             side_effects: evidence_of_copies(rows, copies, has_effect_rules),
         };
         let mut copies = Copies::find(fingerprints);
-        let certain = match copies.with_equal_attributes(fingerprints, &|set| attributes::split(set, reread))
-        {
+        let certain = match copies.with_equal_attributes(fingerprints, split_by_attributes) {
             Some(fewer) => Some(by_row(&fewer)),
             None if held_sets.is_empty() => None,
             None => Some(by_row(&copies)),

@@ -1,6 +1,7 @@
 //! The single pass of an analysis: decides on each message, and keeps its row and the totals.
 
 use crate::analyze::refused;
+use crate::decide::attributes;
 use crate::decide::evaluate::evaluate;
 use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::BatchEvidence;
@@ -311,13 +312,13 @@ impl<'a> Pass<'a> {
         } else {
             identical
         };
-        let reread = |row| results.reread(row, sources, self.settings);
+        let split = |set: &[usize]| attributes::split(set, &results, sources, self.settings);
         let relations = Relations::find(
             &results.rows,
             &fingerprints,
             &results.held_sets,
             rules.has_effect_rules(),
-            &reread,
+            &split,
         );
         relations.apply(&mut results.rows, !results.unconfirmed.is_empty(), &mut self.profiles);
         results.misspellings = self.misspelled.that_let_a_message_pass(&results.rows, &relations.sets);

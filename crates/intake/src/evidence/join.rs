@@ -144,7 +144,7 @@ impl Join {
         let cells: BTreeSet<&str> = cells.map(AsRef::as_ref).filter(|it: &&str| !it.is_empty()).collect();
         let mut found = BTreeMap::<String, BTreeSet<&str>>::new();
         for (message, export) in (0..analysis.rows().len()).filter_map(|at| analysis.reread(at)) {
-            let metadata = beside_body(&message, message.text_in(export));
+            let metadata = beside_body(&message, message.place.text_in(export));
             for (path, value) in of_body(&message).into_iter().chain([metadata]).flat_map(|it| it.values) {
                 if let Some(cell) = cells.get(value.as_str()) {
                     found.entry(path).or_default().insert(cell);

@@ -149,7 +149,7 @@ pub(crate) struct Fields<'a> {
 impl<'a> Fields<'a> {
     /// Looks up the message's evidence rows. `export` is the text that the message was read from.
     pub(crate) fn new(message: &'a Message, export: &'a str, policy: &'a Policy, joins: &'a [Join]) -> Self {
-        let text = message.text_in(export);
+        let text = message.place.text_in(export);
         let (rows, operation, body, record) = Default::default();
         let mut fields = Fields { message, text, joins, policy, rows, operation, body, record };
         fields.rows = joins

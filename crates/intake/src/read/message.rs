@@ -207,6 +207,11 @@ pub struct Clocks {
 }
 
 impl Place {
+    /// The record as it was exported. `export` is the text that it was read from.
+    pub(crate) fn text_in(self, export: &str) -> &str {
+        self.range().and_then(|range| export.get(range)).unwrap_or_default()
+    }
+
     pub(crate) fn range(self) -> Option<Range<usize>> {
         let start = usize::try_from(self.offset).ok()?;
         Some(start..start.checked_add(usize::try_from(self.length).ok()?)?)
@@ -254,11 +259,6 @@ impl Message {
             header_names: Vec::new(),
             types: Vec::new(),
         }
-    }
-
-    /// The message as it was exported. `export` is the text that it was read from.
-    pub(crate) fn text_in<'a>(&self, export: &'a str) -> &'a str {
-        self.place.range().and_then(|range| export.get(range)).unwrap_or_default()
     }
 
     /// The body, when there is one.

@@ -41,7 +41,7 @@ pub fn differences(analysis: &Analysis<'_>, rows: &[usize]) -> SetDifferences {
     let bodies: Vec<_> = read.iter().map(|(message, _)| message.body()).collect();
     let envelopes: Vec<_> = read.iter().map(|(message, _)| message.envelope.as_ref()).collect();
     let records: Vec<_> =
-        read.iter().map(|(message, export)| Some(message.text_in(export).as_bytes())).collect();
+        read.iter().map(|(message, export)| Some(message.place.text_in(export).as_bytes())).collect();
 
     let containers = bodies.iter().chain(&envelopes).flatten().map(|it| it.path.as_str()).collect();
     let mut walk = Walk { containers, found: SetDifferences::default() };
