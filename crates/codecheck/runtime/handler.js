@@ -101,8 +101,10 @@ export function createRuntime(load, lineOf, sha256) {
       const instance = once(load);
       const fresh = await run(line, instance, !verify);
       for (const used of verify ? [instance, longLived] : [longLived]) {
-        if (doubt || fresh.matches(await run(line, used, false))) continue;
-        doubt = { kind: 'shared_state' };
+        if (doubt) break;
+        const again = await run(line, used, false);
+        if (fresh.matches(again)) continue;
+        doubt = again.hasMisusedConnection ? again.problem : { kind: 'shared_state' };
         if (!fresh.matches(await run(line, load, false))) fresh.problem = { kind: 'nondeterministic' };
       }
       const problem = fresh.problem ?? (verify || doubt?.kind !== 'shared_state' ? doubt : undefined);
@@ -144,6 +146,8 @@ export class Replay {
   rejected;
   /** What sql.js adds to the reply once the delivery is over. @type {() => object} */
   finalFacts = () => ({});
+  /** Set by sql.js. An earlier delivery can be a part of this problem, through the pool and not through a variable. */
+  hasMisusedConnection = false;
   draws = 0;
   locating = false;
   finished = false;

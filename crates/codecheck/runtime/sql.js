@@ -6,7 +6,8 @@ import { contracts } from './handler.js';
  * @typedef {import('./handler.js').Replay} SqlReplay
  * @typedef {{ code: string, message: string }} SqlError
  * @typedef {{ command: string, rowCount: number | null, columns: [name: string, isBigint: boolean][], rows: unknown[][], error: SqlError | null, constraint: string | null, detail: string | null, inTransaction: boolean }} SqlResponse
- * @typedef {{ id: number, inTransaction: boolean, isClosed?: boolean }} Connection
+ * @typedef {Map<string, string>} Prepared The text of each named statement of a connection.
+ * @typedef {{ id: number, inTransaction: boolean, isClosed?: boolean, prepared: Prepared }} Connection
  * @typedef {{ connect: Error, lastCall?: number, release?: Error, isDestroyed: boolean, queryAfterRelease?: Error }} ClientUse
  *   What the handler did with one client. Each error only records a place, whose line is slow to find.
  */
@@ -16,6 +17,9 @@ const MAX_CONNECTIONS = 10;
 
 /** The replay in progress. A host may resolve imports before the first. @type {SqlReplay} */
 let sqlReplay;
+
+/** A real pool outlives a delivery. For each instance of the code, this has the connection that it would lend next. @type {WeakMap<Function, Prepared>} */
+const pooled = new WeakMap();
 
 /** Ends the check, even if the handler catches the error. @param {string} statement @returns {never} */
 function refuse(statement) {
@@ -79,14 +83,24 @@ function resultOf({ command, rowCount, columns, rows, error, constraint, detail 
   return { command, rowCount, rows: objects, fields: columns.map(([name]) => ({ name })) };
 }
 
+/** @param {Connection} connection @param {string} name @param {string} text */
+function prepareStatement({ prepared }, name, text) {
+  if (prepared.has(name) && prepared.get(name) !== text) {
+    sqlReplay.hasMisusedConnection = true;
+    sqlReplay.misuse(`Prepared statements must be unique - '${name}' was used for a different statement`);
+  }
+  prepared.set(name, text);
+}
+
 /** @param {Connection} connection @param {'pg_client' | 'pg_pool'} driver @param {unknown[]} args */
 function send(connection, driver, args) {
   const [first, values] = args;
-  const { text, values: own, name: _name, ...others } = typeof first === 'string' ? { text: first } : Object(first);
+  const { text, values: own, name, ...others } = typeof first === 'string' ? { text: first } : Object(first);
   for (const option of Object.keys(others)) refuse(`query({ ${option} })`);
   if (args.some((it) => typeof it === 'function')) refuse('query(…, callback)');
   const list = values ?? own ?? [];
   if (typeof text !== 'string' || !Array.isArray(list)) sqlReplay.misuse('query takes a statement and an array of values');
+  if (name) prepareStatement(connection, String(name), text);
   const value = JSON.stringify(list.map((it) => (typeof it === 'bigint' ? String(it) : it)));
   const sent = /** @type {Promise<SqlResponse>} */ (sqlReplay.call({ op: 'sql', key: text, value, tx: connection.id, driver }));
   return sent.then((response) => {
@@ -95,8 +109,12 @@ function send(connection, driver, args) {
   });
 }
 
-/** Each delivery has its own pool, which closes when the delivery ends. @param {ClientUse[]} uses Gets an entry for each client. */
-function createPool(uses) {
+/**
+ * Each delivery has its own pool, which closes when the delivery ends.
+ * @param {Function} handleMessage Identifies the instance of the code.
+ * @param {ClientUse[]} uses Gets an entry for each client.
+ */
+function createPool(handleMessage, uses) {
   /** @type {Connection[]} */
   const idle = [];
   let opened = 0;
@@ -104,11 +122,13 @@ function createPool(uses) {
 
   function acquire() {
     if (idle.length === 0 && open++ === MAX_CONNECTIONS) refuse(`pool.connect() × ${open}`);
-    return idle.pop() ?? { id: opened++, inTransaction: false };
+    const inherited = opened === 0 ? pooled.get(handleMessage) : undefined;
+    return idle.pop() ?? { id: opened++, inTransaction: false, prepared: new Map(inherited) };
   }
 
   /** An open transaction survives a release, unless that closes the connection. @param {Connection} connection @param {unknown} closes */
   function release(connection, closes) {
+    pooled.set(handleMessage, closes ? new Map() : connection.prepared);
     if (!closes) return void idle.push(connection);
     open--;
     connection.isClosed = true;
@@ -171,7 +191,7 @@ contracts['sql'] = {
     /** @type {ClientUse[]} */
     const uses = [];
     replay.finalFacts = () => ({ clients: uses.map((use) => withLines(use, replay)) });
-    await handleMessage(createPool(uses), { id: refundId, accountId: account, amount });
+    await handleMessage(createPool(handleMessage, uses), { id: refundId, accountId: account, amount });
     await replay.call({ op: 'ack' });
   },
 };

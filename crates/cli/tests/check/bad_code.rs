@@ -42,10 +42,23 @@ fn the_text_shows_the_line_and_escapes_the_programs_output() {
 }
 
 #[test]
-fn an_empty_file_lacks_the_functions() {
-    for file in ["a.py", "a.js"] {
-        error(&Project::new().write(file, "").check(&[file, "--json"]), "missing_function");
+fn an_empty_file_is_called_empty() {
+    let project = Project::new();
+    for (file, source, code) in [
+        ("a.py", "", "missing_function"),
+        ("a.js", "", "missing_function"),
+        ("a.ts", "\u{feff} \r\n\n", "missing_function"),
+        ("inbox.py", "\n", "no_handler"),
+    ] {
+        let error = error(&project.write(file, source).check(&[file, "--json"]), code);
+        assert!(error.to_string().contains("is empty"), "{error}");
+        let run = project.check(&[file]);
+        run.assert_prints(2, &[&format!("`{file}` is empty")]);
+        assert!(!run.stdout.contains("Demo"), "{}", run.stdout);
     }
+    error(&project.check(&["a.js", "--json", "--task=inbox-sql"]), "no_sql_handler");
+    project.check(&["a.py", "--lang=th"]).assert_prints(2, &["ไฟล์ว่าง"]);
+    error(&project.write("a.py", "x = 1").check(&["a.py", "--json"]), "missing_function");
 }
 
 #[test]

@@ -23,6 +23,11 @@ const JAVASCRIPT: &str = include_str!("../../../../tests/code/lifecycle.js");
 pub(crate) const PYTHON_COMMAND: &str = if cfg!(windows) { "python" } else { "python3" };
 const ADAPTER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/check/adapter.py");
 
+/// The path of a file in tests/code/handlers.
+fn sample(name: &str) -> String {
+    format!("{}/../../tests/code/handlers/{name}", env!("CARGO_MANIFEST_DIR"))
+}
+
 /// A learner's working directory.
 struct Project(TempDir);
 
@@ -32,7 +37,9 @@ impl Project {
     }
 
     fn write(&self, name: &str, text: &str) -> &Self {
-        fs::write(self.0.path().join(name), text).unwrap();
+        let path = self.0.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
         self
     }
 

@@ -1,6 +1,6 @@
 //! How an SQL handler leaves its connection. The `databases` stage runs the same files on `PostgreSQL`.
 
-use super::Project;
+use super::{Project, sample};
 use serde_json::{Value, json};
 
 const HANDLERS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/databases/handlers");
@@ -100,4 +100,32 @@ fn a_closed_cursor_has_no_row_count() {
         let expected = json!([violation, "rowcount_after_close", line_of(&source, ".rowcount")]);
         assert_eq!(json!([run["violation"], run["cause"], run["line"]]), expected);
     }
+}
+
+#[test]
+fn a_connection_knows_one_statement_under_each_name() {
+    let (project, file) = (Project::new(), sample("inbox-sql.statement-name.js"));
+    let advice = "Give each statement its own name";
+    project.check(&[&file]).assert_prints(2, &[advice, "'credit' was used for a different statement"]);
+    let source = std::fs::read_to_string(file).unwrap();
+    let check = |source: &str| project.write("a.js", source).check(&["a.js"]);
+    check(&source.replace("throw e;", "")).assert_prints(2, &[advice, "a.js:4"]);
+
+    let named_by_verb = source.replace("name: 'credit'", "name: text.slice(0, 6)");
+    let twice = "await run('SELECT 1 FROM accounts WHERE id = $1', ['a']);".repeat(2);
+    check(&named_by_verb.replace("const r =", &format!("{twice} const r ="))).assert_prints(0, &[]);
+
+    // The pool gives the connection to the next message, unless the handler has closed it.
+    let interpolated = named_by_verb.replace(
+        "'INSERT INTO processed_messages VALUES ($1) ON CONFLICT DO NOTHING', [msg.id]",
+        "`INSERT INTO processed_messages VALUES ('${msg.id}') ON CONFLICT DO NOTHING`",
+    );
+    check(&interpolated).assert_prints(2, &[advice]);
+    check(&interpolated.replace("release()", "release(true)")).assert_prints(0, &[]);
+}
+
+#[test]
+fn a_pass_says_that_a_worker_handles_one_message_at_a_time() {
+    let run = Project::new().check(&[&sample("inbox-sql.shared-client.js")]);
+    run.assert_prints(0, &["Each worker handles one message at a time"]);
 }

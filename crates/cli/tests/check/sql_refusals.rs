@@ -1,8 +1,7 @@
 //! A refusal in the SQL exercise says what to change, and no real driver is loaded.
 
-use super::Project;
+use super::{Project, sample};
 use serde_json::json;
-use std::fs;
 
 const PYTHON: &str = "def handle_message(conn, msg):\n    ";
 const JAVASCRIPT: &str = "async function handleMessage(pool, msg) {\n";
@@ -11,7 +10,6 @@ const JAVASCRIPT: &str = "async function handleMessage(pool, msg) {\n";
 fn with_installed_drivers() -> Project {
     let project = Project::new();
     for package in ["node_modules/pg", "node_modules/pg-pool", "psycopg", "psycopg2", "psycopg_pool"] {
-        fs::create_dir_all(project.0.path().join(package)).unwrap();
         project.write(&format!("{package}/index.js"), "process.exit(9);");
         project.write(&format!("{package}/__init__.py"), "import os\nos._exit(9)\n");
     }
@@ -120,4 +118,24 @@ fn code_for_another_program_is_told_what_its_function_gets() {
         .write("a.js", &format!("{JAVASCRIPT}msg.body.id; }}"));
     project.check(&["a.py"]).assert_prints(2, &["`msg.account_id`", "`accounts (id, balance)`"]);
     project.check(&["a.js"]).assert_prints(2, &["`msg.accountId`", "`accounts (id, balance)`"]);
+}
+
+#[test]
+fn a_placeholder_in_quotes_is_told_to_lose_them() {
+    let project = Project::new();
+    let file = sample("inbox-sql.quoted-placeholder.py");
+    project.check(&[&file]).assert_prints(2, &["sql_parameters: Remove the quotes around %s in"]);
+    project.check(&[&file, "--lang=th"]).assert_prints(2, &["ลบเครื่องหมายคำพูดรอบ %s"]);
+    let delete = "DELETE FROM accounts WHERE id =";
+    let credit = "UPDATE accounts SET balance = balance +";
+    for (file, call, advice) in [
+        ("a.py", format!("conn.execute(\"{delete} '%(id)s'\", {{'id': 'a'}})"), "quotes around %(id)s in"),
+        ("a.py", format!("conn.execute('{delete} \"%s\"', ['a'])"), "quotes around %s in"),
+        ("a.py", format!("conn.execute(\"{credit} '%s' WHERE id = %s\", [1, 'a'])"), "quotes around %s in"),
+        ("a.js", format!("pool.query(`{credit} $1 WHERE id = '$2'`, [1, 'a']); }}"), "quotes around $2 in"),
+        ("a.py", format!("conn.execute(\"{delete} 'a'\", ['a'])"), "Pass one value for each placeholder"),
+    ] {
+        let start = if file == "a.py" { PYTHON } else { JAVASCRIPT };
+        project.write(file, &format!("{start}{call}")).check(&[file]).assert_prints(2, &[advice]);
+    }
 }

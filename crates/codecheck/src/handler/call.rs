@@ -116,7 +116,7 @@ impl Call {
             Refusal::Unsupported(_) => {
                 HandlerProblem::UnsupportedSql { statement: one_line(&self.key), line }
             }
-            Refusal::Parameters => {
+            Refusal::Parameters | Refusal::QuotedPlaceholder(_) => {
                 HandlerProblem::SqlParameters { statement: self.statement_with_values(), line }
             }
         }

@@ -228,7 +228,7 @@ impl ReplayTree {
         // Whatever the handler did next, it did without this statement's real result.
         if let Some((call, refusal)) = refused {
             replay.problem = Some(replay.calls[call].problem(&refusal, replay.lines[call]));
-            if let Refusal::Unsupported(advice) = refusal {
+            if let Refusal::Unsupported(advice) | Refusal::QuotedPlaceholder(advice) = refusal {
                 replay.advice = Some(advice);
             }
         } else if let Some(HandlerProblem::UnsupportedSql { statement, .. }) = &replay.problem {

@@ -63,7 +63,7 @@ pub struct HandlerCheck {
     advice: Option<SqlAdvice>,
 }
 
-/// What to change, if the check ended with [`HandlerProblem::UnsupportedSql`]. That variant is released, so it cannot hold this.
+/// What to change, if the check ended with a statement that it refused. [`HandlerProblem`] is released, so it cannot hold this.
 pub fn sql_advice(check: &HandlerCheck) -> Option<&SqlAdvice> {
     check.advice.as_ref()
 }

@@ -77,7 +77,10 @@ impl HandlerText {
     }
 
     pub(super) fn problem(&self, problem: &HandlerProblem, advice: Option<&SqlAdvice>) -> String {
-        if let (HandlerProblem::UnsupportedSql { statement, .. }, Some(advice)) = (problem, advice) {
+        if let HandlerProblem::UnsupportedSql { statement, .. }
+        | HandlerProblem::SqlParameters { statement, .. } = problem
+            && let Some(advice) = advice
+        {
             let (statement, word, expected) =
                 (printable(statement), printable(&advice.word), advice.expected.join(" | "));
             let values: [(_, &dyn Display); 3] =
@@ -251,6 +254,7 @@ impl HandlerText {
                     ("states", &bounds.states),
                 ],
             ),
+            self.message("one_at_a_time", &[]),
             self.message("injected", &[("faults", &self.faults(&bounds.faults))]),
         ]);
         lines.join("\n  - ")

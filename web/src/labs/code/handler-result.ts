@@ -54,6 +54,7 @@ const boundsOfPass = (bounds: HandlerBounds, { handler, boundsTitle }: CodeWords
       )}
       ${bounds.situation ? html`<li>${handler.situations[bounds.situation]}</li>` : nothing}
       <li>${handler.limits(bounds.workers, bounds.max_deliveries, bounds.max_calls, bounds.states.toLocaleString('en'))}</li>
+      <li>${handler.oneAtATime}</li>
       <li>${handler.accounts}</li>
       <li>${handler.injected(bounds.faults.map((fault) => handler.faults[fault]).join('; '))}</li>
     </ul>

@@ -246,6 +246,7 @@ export const words = {
       `${workers} workers, up to ${deliveries} deliveries per message and ${calls} calls per delivery: ${states} states.`,
     variants: handler.variants,
     situations: handler.situations,
+    oneAtATime: handler.one_at_a_time,
     accounts: handler.accounts,
     outageLimit: (calls: number) =>
       `An outage affects the first ${calls} calls of each delivery, and parallel calls then complete in order.`,

@@ -237,6 +237,7 @@ export const words: CodeWords = {
       `worker ${workers} ตัว แต่ละข้อความถูกส่งมาไม่เกิน ${deliveries} ครั้ง ครั้งละไม่เกิน ${calls} คำสั่ง รวม ${states} สถานะ`,
     variants: handler.variants,
     situations: handler.situations,
+    oneAtATime: handler.one_at_a_time,
     accounts: handler.accounts,
     outageLimit: (calls) => `บริการล่มมีผลกับ ${calls} คำสั่งแรกของการรับแต่ละครั้ง และระหว่างนั้นคำสั่งที่เรียกพร้อมกันจะเสร็จตามลำดับ`,
     unawaited: (line) => handler.unawaited.replace('{line}', String(line)),

@@ -9,7 +9,7 @@ use clap::{Arg, ArgAction, ValueHint};
 use codecheck::lifecycle::Verdict;
 use codecheck::{STATE_MACHINE, tasks};
 use files::TestFile;
-use program::{Program, chosen_task, language_error};
+use program::{Program, chosen_task, explain_empty, language_error};
 use report::check::{FileError, FileResult, write_file, write_rows};
 use report::{Catalog, Format};
 use runner::Runner;
@@ -127,6 +127,10 @@ impl Checker<'_> {
             Program::file(file, arguments, timeout, context)?
         };
         let test = arguments.get("write-test").map(|path| TestFile::new(path, file, context)).transpose()?;
+        if file.language.is_some() && scanner::decode(&file.bytes).text.trim().is_empty() {
+            explain_empty(file, context);
+            return Ok(test);
+        }
         let mut runner = Runner::new(program.start(context.host)?, timeout, context);
         runner.check(file);
         if let Some(error) = language_error(file) {

@@ -4,9 +4,9 @@ use crate::command::context::MIB;
 use crate::command::{Arguments, Context, Error};
 use crate::host::{Child, Host};
 use codecheck::internal::{PYTHON_UNIT_TESTS, other_language, unwrapped_source};
-use codecheck::lifecycle::ErrorCode;
+use codecheck::lifecycle::{Check, ErrorCode};
 use codecheck::{PYTHON_SET_ORDER, STATE_MACHINE, SourceLanguage, recognize, task_sources, tasks};
-use report::check::{FileResult, JAVASCRIPT_LOADER};
+use report::check::{FileError, FileResult, JAVASCRIPT_LOADER};
 use serde_json::json;
 use std::io::ErrorKind;
 use std::time::Duration;
@@ -49,6 +49,22 @@ pub(super) fn language_error(file: &FileResult) -> Option<Error> {
         // The loader's own words.
         None => detail.contains("TypeScript needs Node.js").then(|| error.explained_by("typescript")),
     }
+}
+
+/// Gives an empty file the code of any file that lacks its task's function, with a message of its own.
+pub(super) fn explain_empty(file: &mut FileResult, context: &Context<'_>) {
+    let message = Error::new("empty_file", &file.name).message(context);
+    let code = match file.task {
+        Some(STATE_MACHINE) => {
+            let mut check = Check::new();
+            check.fail(ErrorCode::MissingFunction, &message, None);
+            file.lifecycle = Some(check.report());
+            ErrorCode::MissingFunction.code()
+        }
+        Some("inbox-sql") => "no_sql_handler",
+        _ => "no_handler",
+    };
+    file.error = Some(FileError::new(code, &message, "", None));
 }
 
 impl Program {

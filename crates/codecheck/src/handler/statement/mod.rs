@@ -72,4 +72,6 @@ pub(super) enum Refusal {
     Unsupported(SqlAdvice),
     /// The values do not fit the placeholders or the columns.
     Parameters,
+    /// The same, because this placeholder is inside a string.
+    QuotedPlaceholder(SqlAdvice),
 }

@@ -24,7 +24,8 @@ pub(in crate::handler) fn parse(text: &str, values: &Value, driver: Driver) -> P
     parser.used.sort_unstable();
     let uses_each_once = parser.used.iter().copied().eq(0..values.as_array().map_or(0, Vec::len));
     if parser.has_bad_value || has_stray_percent || !uses_each_once {
-        return Err(Refusal::Parameters);
+        let advice = parser.tokens.quoted_placeholder(driver);
+        return Err(advice.map_or(Refusal::Parameters, Refusal::QuotedPlaceholder));
     }
     Ok(statement)
 }
@@ -317,6 +318,10 @@ impl Parser<'_> {
     fn placeholder(&mut self) -> Parsed<Value> {
         let is_psycopg = self.driver == Driver::Psycopg;
         let Some(token) = self.tokens.take(Kind::Percent).or_else(|| self.tokens.take(Kind::Numbered)) else {
+            // Double quotes make it a name.
+            if let Some(advice) = self.tokens.quoted_placeholder(self.driver) {
+                return Err(Refusal::Unsupported(advice));
+            }
             let next_number = format!("${}", self.used.len() + 1);
             self.tokens.suggest(if is_psycopg { "%s" } else { &next_number });
             return Err(self.unknown_word());

@@ -1,5 +1,6 @@
 //! A statement's tokens, and a record of what the parser would have accepted where it stopped.
 
+use super::Driver;
 use crate::handler::advice::SqlAdvice;
 use crate::handler::call::abbreviate;
 use logos::Logos;
@@ -87,6 +88,15 @@ impl<'a> Tokens<'a> {
 
     pub(super) fn count(&self, kind: Kind) -> usize {
         self.all.iter().filter(|it| it.kind == kind).count()
+    }
+
+    /// The advice for the first of the driver's placeholders that has quotes around it.
+    pub(super) fn quoted_placeholder(&self, driver: Driver) -> Option<SqlAdvice> {
+        let placeholder = if driver == Driver::Psycopg { Kind::Percent } else { Kind::Numbered };
+        let is_placeholder = |text: &&str| Kind::lexer(text).eq([Ok(placeholder)]);
+        let quoted = self.all.iter().filter(|it| matches!(it.kind, Kind::String | Kind::Quoted));
+        let text = quoted.map(|it| it.unquoted()).find(is_placeholder)?;
+        Some(SqlAdvice::naming("quoted_placeholder", &abbreviate(text), &[] as &[&str]))
     }
 
     pub(super) fn is_at_end(&self) -> bool {
