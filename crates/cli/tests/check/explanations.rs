@@ -1,6 +1,6 @@
-//! What the checker says about three typical mistakes.
+//! What the checker says about typical mistakes.
 
-use super::Project;
+use super::{PYTHON, Project};
 
 fn path(name: &str) -> String {
     format!("{}/../../tests/grades/{name}", env!("CARGO_MANIFEST_DIR"))
@@ -24,4 +24,20 @@ fn advice_about_a_misnamed_option_is_translated() {
     let file = path("idempotency-key.option-name.js");
     let run = Project::new().check(&[&file, "--task=idempotency-key", "--lang=th"]);
     run.assert_prints(2, &["ด้วยชื่อ key เท่านั้น"]);
+}
+
+#[test]
+fn of_equally_short_runs_the_one_that_lets_a_message_through_is_shown() {
+    let project = Project::new();
+    for (gate, mistake, reason) in [
+        (">= TTL_TICKS", "> TTL_TICKS", "HELD:expired"),
+        ("if self.record.unknown_effect:", "if False:", "HELD:unknown_effect"),
+        ("not remediation_fixed or ", "", "HELD:unfixed"),
+    ] {
+        project.write("a.py", &PYTHON.replacen(gate, mistake, 1));
+        let run = project.check(&["a.py", "--json"]).json(1)["shortest"].take();
+        let last = run["steps"].as_array().unwrap().last().unwrap();
+        assert_eq!([&last["expected"]["answer"], &last["actual"]["answer"]], [reason, "REDRIVEN"]);
+        assert_eq!(run.to_string().contains(r#""now":12"#), reason == "HELD:expired", "{run}");
+    }
 }

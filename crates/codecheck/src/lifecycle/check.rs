@@ -4,6 +4,7 @@ use super::evidence::Evidence;
 use super::graph::{Graph, Hop};
 use super::message::MAX_AGE;
 use super::protocol::{self, MAX_LINE_BYTES, Objects, Reply};
+use super::ranking::Rank;
 use super::report::{
     Bounds, CheckError, Counterexample, ErrorCode, Invariant, InvariantResult, Note, Progress, Report,
     Status, Verdict,
@@ -158,7 +159,7 @@ impl Check {
         let shortest = |searched: Option<usize>, replayed: &Option<Counterexample>| {
             let searched = searched.filter(|edge| !unreliable || evidence.confirmed.contains(edge));
             let searched = searched.map(|edge| counterexample::ending_with(graph, edge));
-            searched.into_iter().chain(replayed.clone()).min_by_key(|run| run.steps.len())
+            searched.into_iter().chain(replayed.clone()).min_by_key(Rank::of)
         };
         let invariants: Vec<_> = Invariant::ALL
             .iter()

@@ -11,7 +11,7 @@ use machine::Linked;
 
 /// The shortest run that ends with an edge.
 pub(super) fn ending_with(graph: &Graph, edge: usize) -> Counterexample {
-    let Edge { node, call, reply } = &graph.edges[edge];
+    let Edge { node, call, reply, .. } = &graph.edges[edge];
     build(graph, &graph.path(*node), *node, *call, Some(reply), Objects::Kept)
 }
 

@@ -3,6 +3,7 @@
 use super::graph::{Edge, Graph};
 use super::invariants::Transition;
 use super::protocol::{self, Objects, Reply};
+use super::ranking::Rank;
 use super::replay::Replay;
 use super::report::{CheckError, Counterexample, ErrorCode, Invariant, Note};
 use super::{counterexample, course};
@@ -31,7 +32,7 @@ impl Evidence {
         rerun: &Replay,
         reply: &Reply,
     ) -> Result<(), Box<CheckError>> {
-        let Edge { node, call, reply: first } = &graph.edges[rerun.edge];
+        let Edge { node, call, reply: first, .. } = &graph.edges[rerun.edge];
         self.diverged &= rerun.objects != Objects::New;
         if self.diverged {
             return Ok(());
@@ -76,7 +77,7 @@ impl Evidence {
 }
 
 fn keep_shorter(shortest: &mut Option<Counterexample>, run: &Counterexample) {
-    if shortest.as_ref().is_none_or(|shortest| run.steps.len() < shortest.steps.len()) {
+    if shortest.as_ref().is_none_or(|shortest| Rank::of(run) < Rank::of(shortest)) {
         *shortest = Some(run.clone());
     }
 }

@@ -5,6 +5,7 @@ use super::gates::Gates;
 use super::invariants::Transition;
 use super::message::Message;
 use super::protocol::Reply;
+use super::ranking::Rank;
 use super::report::Invariant;
 use super::world::{Call, Change, State};
 use std::collections::BTreeSet;
@@ -36,13 +37,24 @@ pub(super) struct Edge {
     pub(super) node: usize,
     pub(super) call: Call,
     pub(super) reply: Reply,
+    /// That of the shortest run that ends with it.
+    rank: Rank,
+}
+
+impl Edge {
+    /// A candidate body saves the step that fixes the consumer, but the Body gate then hides what a wrong gate lets
+    /// through. So among the runs that only differ from the course, it counts as a step of its own.
+    fn rank_as_difference(&self) -> Rank {
+        let edits_body = matches!(self.call, Call::Redrive { candidate: Some(_), .. });
+        if edits_body { self.rank.one_step_longer() } else { self.rank }
+    }
 }
 
 /// What the search has seen of one invariant.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Finding {
     pub(super) applied: bool,
-    /// The first edge that breaks it.
+    /// The first edge of the lowest rank that breaks it.
     pub(super) broken_by: Option<usize>,
 }
 
@@ -54,7 +66,7 @@ pub(super) struct Graph {
     pub(super) edges: Vec<Edge>,
     pub(super) findings: [Finding; Invariant::ALL.len()],
     pub(super) gates: Gates,
-    /// The first edge that differs from the course and breaks no invariant.
+    /// The first edge of the lowest rank that differs from the course and breaks no invariant.
     pub(super) difference: Option<usize>,
     /// Whether a run that broke no invariant was left unexplored.
     pub(super) truncated: bool,
@@ -103,18 +115,22 @@ impl Graph {
     /// Evaluates a reply and adds the state that it leads to.
     pub(super) fn record(&mut self, node: usize, call: Call, reply: Reply) {
         let edge = self.edges.len();
-        let Node { state, violations, .. } = self.nodes[node];
+        let Node { state, violations, depth, .. } = self.nodes[node];
         let (message, actual) = (&self.messages[state.message], &reply.outcome);
         let expected = course::expected(&state, call, message, Some(actual));
         let differs = !course::differences(&expected, &reply, &state, message).is_empty();
         self.gates.observe((&state, call), &expected, actual, differs);
+        let steps = if call == Call::Create { 0 } else { depth as usize + 1 };
+        let rank = Rank::new(steps, &expected, actual);
         let mut broken = false;
         if call != Call::Create {
             let transition = Transition { message, from: &state, call, actual, expected: &expected };
             for (finding, holds) in self.findings.iter_mut().zip(transition.evaluate()) {
                 finding.applied |= holds.is_some();
                 if holds == Some(false) {
-                    finding.broken_by.get_or_insert(edge);
+                    if finding.broken_by.is_none_or(|earlier| rank < self.edges[earlier].rank) {
+                        finding.broken_by = Some(edge);
+                    }
                     broken = true;
                 }
             }
@@ -130,10 +146,11 @@ impl Graph {
             // Another hash function is one difference, not a reason for every later Body gate to fail.
             self.messages[state.message].hash.clone_from(&actual.record.original_hash);
         }
-        if differs && !broken {
-            self.difference.get_or_insert(edge);
+        self.edges.push(Edge { node, call, reply, rank });
+        let rank_of = |edge: usize| self.edges[edge].rank_as_difference();
+        if differs && !broken && self.difference.is_none_or(|earlier| rank_of(edge) < rank_of(earlier)) {
+            self.difference = Some(edge);
         }
-        self.edges.push(Edge { node, call, reply });
     }
 
     fn discover(&mut self, state: State, parent: Option<Hop>, violations: u8) {

@@ -7,6 +7,7 @@ mod course;
 mod invariants;
 mod gates;
 mod graph;
+pub(crate) mod ranking;
 mod counterexample;
 mod replay;
 mod evidence;

@@ -1,5 +1,6 @@
 //! The result of a lifecycle check. Text that came from the checked program is untrusted.
 
+use super::ranking::Rank;
 use serde::Serialize;
 
 /// The result of a check.
@@ -33,7 +34,7 @@ impl Report {
     /// The shortest run that breaks an invariant, or else the shortest that differs from the course.
     pub fn shortest(&self) -> Option<&Counterexample> {
         let runs = self.invariants.iter().filter_map(|result| result.counterexample.as_ref());
-        runs.min_by_key(|run| run.steps.len()).or(self.difference.as_ref())
+        runs.min_by_key(|run| Rank::of(run)).or(self.difference.as_ref())
     }
 }
 

@@ -4,6 +4,7 @@ use super::file::{FileDocument, FileResult};
 use super::handler::{HandlerText, code};
 use super::{JSON_VERSION, SHARED};
 use crate::{Catalog, Color, CsvWriter, Format, Options, Table, printable, write_json};
+use codecheck::internal::Rank;
 use codecheck::lifecycle::Verdict;
 use serde::Serialize;
 use std::io::{self, Write};
@@ -70,8 +71,8 @@ impl Reason {
     fn of(result: &FileResult, options: Options) -> Self {
         let invariants = result.lifecycle.iter().flat_map(|report| &report.invariants);
         let broken = invariants
-            .filter_map(|it| Some((it.counterexample.as_ref()?.steps.len(), it.invariant.code())))
-            .min_by_key(|(steps, _)| *steps);
+            .filter_map(|it| Some((Rank::of(it.counterexample.as_ref()?), it.invariant.code())))
+            .min_by_key(|(rank, _)| *rank);
         let difference = result
             .lifecycle
             .as_ref()

@@ -3,6 +3,7 @@
 use super::handler::HandlerText;
 use super::{MESSAGES, SHARED, Subject, Syntax};
 use crate::{Color, Excerpt, Options, Table, printable};
+use codecheck::internal::Rank;
 use codecheck::lifecycle::{CheckError, Counterexample, Report, Status, Step, UnitTests, Verdict};
 use std::fmt::Display;
 
@@ -48,7 +49,7 @@ impl Text<'_> {
                 Some((self.shared("invariants", it.invariant.code()), it.counterexample.as_ref()?))
             })
             .collect();
-        broken.sort_by_key(|(_, run)| run.steps.len());
+        broken.sort_by_key(|(_, run)| Rank::of(run));
         let [(invariant, run), others @ ..] = &broken[..] else { return };
         self.paragraphs
             .push(self.options.paint(Color::Red, &self.message("breaks", &[("invariant", invariant)])));

@@ -22,11 +22,19 @@ export interface Verdict {
 
 export const isLifecycleReport = (report: CodeReport | HandlerReport): report is CodeReport => 'invariants' in report;
 
-/** The broken invariants, the one with the shortest run first. */
+function letsThrough({ counterexample }: CodeInvariantResult): boolean {
+  const last = counterexample?.steps.at(-1);
+  const getsThrough = (state: string | undefined) => state === 'REDRIVEN' || state === 'SUCCEEDED';
+  return getsThrough(last?.actual?.record.state) && !getsThrough(last?.expected.record.state);
+}
+
+const lengthOf = ({ counterexample }: CodeInvariantResult): number => counterexample?.steps.length ?? 0;
+
+/** The broken invariants, in the order of `ranking.rs`: the shortest run first, and then one that lets a message through. */
 export const brokenInvariants = ({ invariants }: CodeReport): CodeInvariantResult[] =>
   invariants
     .filter(({ status }) => status === 'broken')
-    .sort((a, b) => (a.counterexample?.steps.length ?? 0) - (b.counterexample?.steps.length ?? 0));
+    .sort((a, b) => lengthOf(a) - lengthOf(b) || Number(letsThrough(b)) - Number(letsThrough(a)));
 
 const couldNotCheck = (words: CodeWords, sentence: string, line?: number | null, message?: string): Verdict => ({
   kind: 'could_not_check',

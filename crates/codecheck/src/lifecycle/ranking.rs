@@ -1,0 +1,40 @@
+//! The order in which failing runs are shown.
+
+use super::report::{Counterexample, Outcome};
+use lifecycle::StateName::{self, Redriven, Succeeded};
+
+/// The lowest rank comes first: the shortest run, and of equally short ones, one that lets a message through.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct Rank {
+    steps: usize,
+    harm: Harm,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Harm {
+    LetsThrough,
+    Other,
+}
+
+impl Rank {
+    /// The rank of a run whose last call has these outcomes.
+    pub(super) fn new(steps: usize, expected: &Outcome, actual: &Outcome) -> Self {
+        let gets_through =
+            |it: &Outcome| matches!(StateName::from_code(&it.record.state), Some(Redriven | Succeeded));
+        let lets_through = gets_through(actual) && !gets_through(expected);
+        Rank { steps, harm: if lets_through { Harm::LetsThrough } else { Harm::Other } }
+    }
+
+    pub(super) fn one_step_longer(self) -> Self {
+        Rank { steps: self.steps + 1, ..self }
+    }
+
+    /// The rank of a report's run.
+    pub fn of(run: &Counterexample) -> Self {
+        let steps = run.steps.len();
+        let last = run.steps.last().and_then(|step| Some((&step.expected, step.actual.as_ref()?)));
+        last.map_or(Rank { steps, harm: Harm::Other }, |(expected, actual)| {
+            Rank::new(steps, expected, actual)
+        })
+    }
+}
