@@ -137,6 +137,11 @@ impl HandlerCodeCheck {
         to_js(&self.0.report())
     }
 
+    /// Call when the sandbox has stopped the code. Returns whether the check has a report nonetheless.
+    pub fn finish_without_replies(&mut self) -> bool {
+        internal::finish_without_replies(&mut self.0)
+    }
+
     /// What to change, if the report is a refusal, and otherwise null.
     ///
     /// # Errors

@@ -4,8 +4,11 @@ import nodeCrypto from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import Module, { syncBuiltinESMExports } from 'node:module';
 import { resolve } from 'node:path';
+import { performance as realPerformance } from 'node:perf_hooks';
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
+import timers from 'node:timers/promises';
+import { promisify } from 'node:util';
 import { compileFunction } from 'node:vm';
 
 const path = resolve(process.argv[1]);
@@ -34,6 +37,22 @@ const addEventListener = (_type, listener) => process.on('unhandledRejection', (
 // The handler runtime simulates Web Crypto's randomness. As in the page, these two draw from it.
 nodeCrypto.randomUUID = () => globalThis.crypto.randomUUID();
 nodeCrypto.randomBytes = (size) => globalThis.crypto.getRandomValues(Buffer.alloc(size));
+
+// It also simulates the global clock and timers, to which Node.js's own then defer.
+const realNow = realPerformance.now.bind(realPerformance);
+const now = () => (globalThis.performance === realPerformance ? realNow() : globalThis.performance.now());
+const nanoseconds = () => BigInt(Math.round(now() * 1000)) * 1000n;
+/** @param {[seconds: number, nanoseconds: number]} since */
+function hrtime([seconds, rest] = [0, 0]) {
+  const elapsed = nanoseconds() - BigInt(seconds) * 1_000_000_000n - BigInt(rest);
+  return [Number(elapsed / 1_000_000_000n), Number(elapsed % 1_000_000_000n)];
+}
+realPerformance.now = now;
+process.uptime = () => now() / 1000;
+process.hrtime = Object.assign(hrtime, { bigint: nanoseconds });
+const realTimeout = globalThis.setTimeout;
+const realWait = timers.setTimeout;
+timers.setTimeout = (...args) => (globalThis.setTimeout === realTimeout ? realWait : promisify(globalThis.setTimeout))(...args);
 syncBuiltinESMExports();
 
 /**

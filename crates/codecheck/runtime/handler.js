@@ -3,7 +3,7 @@
 
 /**
  * @typedef {[call: number, status: 'ok' | 'timeout' | 'refused' | 'not_an_integer', value?: unknown]} Outcome
- * @typedef {{ msg: { body: object }, seed: number, now: number, maxCalls: number, verify: boolean, outcomes: Outcome[], contract?: string }} ReplayRequest
+ * @typedef {{ msg: { body: object }, seed: number, now: number, maxCalls: number, verify: boolean, outcomes: Outcome[], contract?: string, endlessFrom?: number }} ReplayRequest
  * @typedef {{ op: string, key?: string, value?: string, amount?: number, reason?: string, tx?: number | undefined, driver?: string }} Call
  * @typedef {{ kind: string, message?: string, name?: string, statement?: string, line?: ReturnType<LineOf>, limit?: number }} Problem
  * @typedef {{ call: Call, due: number, resolve(value: unknown): void, reject(error: Error): void }} Waiting
@@ -20,6 +20,8 @@ const MAX_TEXT_LENGTH = 1_000;
 const MAX_INTEGER = 2 ** 31 - 1;
 const EPOCH = Date.UTC(2030, 0, 1);
 const CALL_DURATION_MS = 10;
+/** In an endless outage, so that a loop reaches its deadline however briefly it sleeps. */
+const SLOW_CALL_DURATION_MS = 1_000;
 
 const { parse, stringify } = JSON;
 const realSetTimeout = setTimeout;
@@ -90,7 +92,7 @@ export function createRuntime(load, lineOf, sha256) {
   }
 
   return async (line) => {
-    const { verify } = /** @type {ReplayRequest} */ (parse(line));
+    const { verify, endlessFrom } = /** @type {ReplayRequest} */ (parse(line));
     if (verify && !verifying) {
       verifying = true;
       // Lets any foreign promise that was not awaited make its late call.
@@ -101,7 +103,7 @@ export function createRuntime(load, lineOf, sha256) {
       const instance = once(load);
       const fresh = await run(line, instance, !verify);
       for (const used of verify ? [instance, longLived] : [longLived]) {
-        if (doubt) break;
+        if (doubt || endlessFrom !== undefined) break;
         const again = await run(line, used, false);
         if (fresh.matches(again)) continue;
         doubt = again.hasMisusedConnection ? again.problem : { kind: 'shared_state' };
@@ -109,9 +111,10 @@ export function createRuntime(load, lineOf, sha256) {
       }
       const problem = fresh.problem ?? (verify || doubt?.kind !== 'shared_state' ? doubt : undefined);
       const sharesState = doubt?.kind === 'shared_state' || undefined;
-      const { calls, lines, thrown } = fresh;
+      const { calls, lines, thrown, guesser } = fresh;
       const pending = fresh.pending();
-      return stringify({ calls, pending, lines, thrown, problem, sharesState, ...(pending.length === 0 && fresh.finalFacts()) });
+      const finalFacts = pending.length === 0 && fresh.finalFacts();
+      return stringify({ calls, pending, lines, thrown, problem, sharesState, guesses: guesser?.guesses, ...finalFacts });
     } finally {
       restore();
     }
@@ -126,6 +129,34 @@ function once(load) {
     instance ??= load();
     return instance;
   };
+}
+
+/** Answers the calls of an endless outage as earlier ones were answered. The checker keeps only the guesses that are right. */
+class Guesser {
+  /** Each guess, as a call's index and the JSON of its status and value. @type {[number, string][]} */
+  guesses = [];
+  /** The latest status and value by operation, and by operation and key. As JSON, because a handler can change a value. */
+  latest = new Map([['sleep', '["ok"]']]);
+
+  /** @param {Call} call @param {Outcome} outcome */
+  learn({ op, key, value, tx }, [, ...result]) {
+    const text = stringify(result);
+    this.latest.set(op, text).set(`${op} ${key}`, text);
+    if (result[0] !== 'ok' || tx !== undefined) return;
+    if (op === 'put') this.latest.set(`get ${key}`, `["ok",${value}]`);
+    if (op === 'delete') this.latest.set(`get ${key}`, '["ok"]');
+  }
+
+  /** @param {number} index @param {Call} call @returns {Outcome | undefined} */
+  guess(index, { op, key, amount, tx }) {
+    const text = this.latest.get(`${op} ${key}`) ?? this.latest.get(op);
+    if (text === undefined) return undefined;
+    /** @type {[Outcome[1], any]} */
+    const result = parse(text);
+    if (op === 'add' && result[0] === 'ok' && tx === undefined) result[1] += amount;
+    this.guesses.push([index, stringify(result)]);
+    return [index, ...result];
+  }
 }
 
 /** One execution of a handler, from its start to the last known outcome. */
@@ -148,6 +179,7 @@ export class Replay {
   finalFacts = () => ({});
   /** Set by sql.js. An earlier delivery can be a part of this problem, through the pool and not through a variable. */
   hasMisusedConnection = false;
+  completed = 0;
   draws = 0;
   locating = false;
   finished = false;
@@ -159,6 +191,7 @@ export class Replay {
     this.lineOf = lineOf;
     this.onLateCall = onLateCall;
     this.now = request.now;
+    this.guesser = request.endlessFrom === undefined ? undefined : new Guesser();
     this.rejected = new Set(request.outcomes.filter(([, status]) => status === 'not_an_integer').map(([call]) => call));
   }
 
@@ -172,7 +205,22 @@ export class Replay {
       else void this.start(load);
       await this.drain();
     }
+    for (let outcome = this.guess(); outcome; outcome = this.guess()) {
+      this.complete(outcome);
+      await this.drain();
+    }
     this.closed = true;
+  }
+
+  /** The next outcome of an endless outage. A service answers before a timer fires, unless that is overdue. */
+  guess() {
+    if (!this.guesser || this.problem) return undefined;
+    const pending = this.pending();
+    const ready = [...this.waiting].filter(([index]) => pending.includes(index));
+    const timer = ready.find(([, { call }]) => call.op === 'sleep');
+    const isOverdue = timer && timer[1].due < this.now;
+    const next = isOverdue ? timer : (ready.find((entry) => entry !== timer) ?? timer);
+    return next && this.guesser.guess(next[0], next[1].call);
   }
 
   /** @param {Load} load */
@@ -206,14 +254,17 @@ export class Replay {
   }
 
   /** @param {Outcome} outcome */
-  complete([index, status, value]) {
+  complete(outcome) {
+    const [index, status, value] = outcome;
     const waiting = this.waiting.get(index);
     if (!waiting) {
       this.problem = { kind: 'nondeterministic' };
       return;
     }
     this.waiting.delete(index);
-    this.now = Math.max(this.now + CALL_DURATION_MS, waiting.due);
+    this.guesser?.learn(waiting.call, outcome);
+    const isSlow = this.completed++ >= (this.request.endlessFrom ?? Infinity) && waiting.call.op !== 'sleep';
+    this.now = Math.max(this.now + (isSlow ? SLOW_CALL_DURATION_MS : CALL_DURATION_MS), waiting.due);
     if (status === 'ok') waiting.resolve(value);
     else if (status === 'timeout') waiting.reject(new TimeoutError(`${waiting.call.op} timed out`));
     else if (status === 'refused') waiting.reject(new IdempotencyError('this key was first used with other arguments'));
@@ -401,6 +452,8 @@ function deterministicGlobals(current, sha256) {
     (repeat) =>
     (callback, ms, ...args) =>
       current().setTimer(() => callback(...args), ms, repeat);
+  /** @param {unknown} ms @param {unknown} value */
+  const wait = (ms, value) => new Promise((resolve) => timer(false)(resolve, ms, value));
   /** @param {number} id */
   const clear = (id) => current().clearTimer(id);
   /** @param {AlgorithmIdentifier} algorithm @param {BufferSource} data */
@@ -410,6 +463,12 @@ function deterministicGlobals(current, sha256) {
     const view = data instanceof ArrayBuffer ? new DataView(data) : data;
     if (!ArrayBuffer.isView(view)) return current().misuse('crypto.subtle.digest takes bytes: use TextEncoder');
     return new Uint8Array(sha256(new Uint8Array(view.buffer, view.byteOffset, view.byteLength))).buffer;
+  };
+  /** @param {unknown} ms */
+  const timeoutSignal = (ms) => {
+    const controller = new AbortController();
+    current().setTimer(() => controller.abort(new TimeoutError('the signal timed out')), ms, false);
+    return controller.signal;
   };
   const RealFormat = Intl.DateTimeFormat;
   /** Without an argument, a real formatter reads the real clock. @param {ConstructorParameters<typeof RealFormat>} args */
@@ -445,7 +504,8 @@ function deterministicGlobals(current, sha256) {
         { get: (_, name) => (name === 'digest' ? digest : () => current().unsupported(`crypto.subtle.${String(name)}`)) },
       ),
     },
-    setTimeout: timer(false),
+    // The symbol tells Node.js's `promisify` that the callback is not the last argument.
+    setTimeout: Object.assign(timer(false), { [Symbol.for('nodejs.util.promisify.custom')]: wait }),
     setInterval: timer(true),
     clearTimeout: clear,
     clearInterval: clear,
@@ -453,6 +513,7 @@ function deterministicGlobals(current, sha256) {
   return [
     ...Object.entries(globals).map(([name, value]) => /** @type {Override} */ ([globalThis, name, value])),
     [Date, 'now', now],
+    [AbortSignal, 'timeout', timeoutSignal],
     [Math, 'random', () => current().random() / 2 ** 32],
     [Intl, 'DateTimeFormat', DateTimeFormat],
   ];

@@ -31,6 +31,8 @@ MAX_INTEGER = 2**31 - 1
 # Where monotonic clocks start: 2030-01-01, in milliseconds.
 EPOCH = 1_893_456_000_000
 CALL_DURATION_MS = 10
+# In an endless outage, so that a loop reaches its deadline however briefly it sleeps.
+SLOW_CALL_DURATION_MS = 1_000
 # Cleanup code makes a few calls while a suspension unwinds it. More than this is a loop that catches everything.
 MAX_IGNORED_CALLS = 8
 
@@ -64,7 +66,7 @@ def create_runtime(load: Callable[[Variables], Variables], filename: str) -> Cal
             fresh = run(line, instance)
             verify = fresh.request["verify"]
             for used in (instance, long_lived) if verify else (long_lived,):
-                if shares_state or fresh.matches(run(line, used)):
+                if shares_state or fresh.guesser or fresh.matches(run(line, used)):
                     continue
                 shares_state = True
                 if not fresh.matches(run(line, new_instance())):
@@ -72,6 +74,8 @@ def create_runtime(load: Callable[[Variables], Variables], filename: str) -> Cal
         remove_log_handlers()
         problem = fresh.problem or ({"kind": "shared_state"} if verify and shares_state else None)
         reply = {"calls": fresh.calls, "pending": fresh.pending, "lines": fresh.lines, "sharesState": shares_state}
+        if fresh.guesser:
+            reply["guesses"] = fresh.guesser.guesses
         return dumps({**reply, **fresh.driver_facts, "thrown": fresh.thrown, "problem": problem}, separators=(",", ":"))
 
     return answer
@@ -129,6 +133,36 @@ class Suspension(BaseException):
             replay.break_out_of_loop()
 
 
+class Guesser:
+    """Answers the calls of an endless outage as earlier ones were answered. The checker keeps only the right guesses."""
+
+    def __init__(self) -> None:
+        # Each guess, as a call's index and the JSON of its status and value.
+        self.guesses: list[tuple[int, str]] = []
+        # The latest status and value by operation and key. As JSON, because a handler can change a value.
+        self.latest: dict[tuple[str, str | None], str] = {("sleep", None): '["ok"]'}
+
+    def learn(self, call: Json, result: list[Any]) -> None:
+        op, key = call["op"], call.get("key")
+        self.latest[op, None] = self.latest[op, key] = dumps(result)
+        if result[0] != "ok" or "tx" in call:
+            return
+        if op == "put":
+            self.latest["get", key] = f'["ok",{call["value"]}]'
+        if op == "delete":
+            self.latest["get", key] = '["ok"]'
+
+    def guess(self, index: int, call: Json) -> list[Any] | None:
+        text = self.latest.get((call["op"], call.get("key"))) or self.latest.get((call["op"], None))
+        if text is None:
+            return None
+        result: list[Any] = loads(text)
+        if call["op"] == "add" and result[0] == "ok" and "tx" not in call:
+            result[1] += call["amount"]
+        self.guesses.append((index, dumps(result)))
+        return result
+
+
 class Replay:
     """One execution of a handler, from its start to the last known outcome."""
 
@@ -147,6 +181,7 @@ class Replay:
         # What sql.py adds to the reply.
         self.driver_facts: Json = {}
         self.now: int = request["now"]
+        self.guesser = Guesser() if "endlessFrom" in request else None
         self.takes_reason = "reason" in request["msg"]["body"]
         self.over = False
         self.ignored_calls = 0
@@ -209,7 +244,7 @@ class Replay:
         # A call in a `finally` block must not replace the exception with which the host stops the code.
         if (error := sys.exception()) and is_from_host(error):
             raise error
-        index, outcomes = len(self.calls), self.request["outcomes"]
+        index = len(self.calls)
         if self.over:
             self.suspend()
         if get_ident() != self.thread:
@@ -218,13 +253,13 @@ class Replay:
             self.report({"kind": "too_many_calls", "limit": index})
             self.suspend()
         call: Json = {"op": op, **arguments}
-        self.calls.append(call)
         self.lines.append(self.line())
-        if index == len(outcomes):
-            self.pending.append(index)
-            self.suspend()
-        _, status, *value = outcomes[index]
-        self.now += max(CALL_DURATION_MS, call["amount"] if op == "sleep" else 0)
+        self.calls.append(call)
+        status, *value = self.result_of(index, call)
+        if op == "sleep":
+            self.now += max(CALL_DURATION_MS, call["amount"])
+        else:
+            self.now += SLOW_CALL_DURATION_MS if index >= self.request.get("endlessFrom", math.inf) else CALL_DURATION_MS
         if status == "timeout":
             raise TimeoutError(f"{op} timed out")
         if status == "refused":
@@ -232,6 +267,20 @@ class Replay:
         if status == "not_an_integer":
             self.misuse(f"add needs row {call['key']} to hold a 32-bit integer")
         return value[0] if value else None
+
+    def result_of(self, index: int, call: Json) -> list[Any]:
+        """A call's status and value. Suspends the handler if they are not known."""
+        outcomes = self.request["outcomes"]
+        if index < len(outcomes):
+            result: list[Any] | None = outcomes[index][1:]
+        else:
+            result = self.guesser.guess(index, call) if self.guesser else None
+        if result is None:
+            self.pending.append(index)
+            self.suspend()
+        if self.guesser:
+            self.guesser.learn(call, result)
+        return result
 
     def sleep(self, duration: object, unit_ms: int) -> None:
         if not isinstance(duration, int | float) or not math.isfinite(duration):

@@ -1,6 +1,7 @@
 //! Acceptance tests of `dlq-lab check`. They need Python and Node.js.
 
 mod bad_code;
+mod endless_outage;
 mod explanations;
 mod handlers;
 mod journey;

@@ -46,7 +46,7 @@ pub(super) struct Call {
     #[serde(default, deserialize_with = "text")]
     pub(super) reason: Text,
     /// The transaction or SQL connection, numbered within its delivery.
-    pub(super) tx: Option<u8>,
+    pub(super) tx: Option<u16>,
     pub(super) driver: Option<Driver>,
     /// The form in which the handler gets a statement's rows.
     #[serde(default)]

@@ -10,12 +10,14 @@ mod cause;
 mod clients;
 pub(crate) mod connections;
 mod database;
+mod endless_outage;
 mod exercises;
 mod hints;
 mod holds;
 mod invariants;
 mod messages;
 mod provider;
+mod repeats;
 mod replay;
 mod report;
 mod scope;
@@ -29,8 +31,8 @@ pub use exercises::{EXERCISES, HandlerExercise, exercise};
 pub(crate) use exercises::{INBOX_SQL, all_exercises};
 pub use report::{
     HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerLeftTransaction, HandlerMoney,
-    HandlerProblem, HandlerProgress, HandlerReport, HandlerScope, HandlerService, HandlerSituation,
-    HandlerStep, HandlerThrow, HandlerVariant, HandlerVariantScope, HandlerViolation,
+    HandlerProblem, HandlerProgress, HandlerRepeat, HandlerReport, HandlerScope, HandlerService,
+    HandlerSituation, HandlerStep, HandlerThrow, HandlerVariant, HandlerVariantScope, HandlerViolation,
 };
 pub use search::HandlerCheck;
 pub use world::HandlerWorld;

@@ -12,8 +12,10 @@
 //! - `contract` is `"sql"` if the handler gets a database driver instead of the API. Its statements are `sql` calls, each of
 //!   whose outcomes is `"ok"` with a [`Response`], even for an error. Once the delivery is over,
 //!   the reply also has `clients`, which says what became of each client of the pool.
+//! - `endlessFrom` is the first outcome of an endless outage. From there on, a call to a service takes a second. After the
+//!   last outcome, the runtime goes on for as long as it can guess the next one, and lists those as `guesses`.
 //!
-//! A reply is `{"calls","pending","lines","thrown"?,"problem"?,"sharesState"?}`, as in [`Replay`]. An uncaught exception
+//! A reply is `{"calls","pending","lines","thrown"?,"problem"?,"sharesState"?,"guesses"?}`, as in [`Replay`]. An uncaught exception
 //! is one of:
 //!
 //! - An injected `TimeoutError` or `IdempotencyError`. The handler has ended, and the reply has neither `thrown` nor `problem`.
@@ -30,23 +32,29 @@ use super::messages::Message;
 use super::statement::Refusal;
 use super::world::MAX_DELIVERIES;
 use super::{HandlerProblem, HandlerThrow, HandlerWorld};
-use serde::Deserialize;
 use serde::de::IgnoredAny;
+use serde::{Deserialize, Deserializer};
+use serde_json::Value;
+use std::rc::Rc;
 
 pub(super) const MAX_CALLS: usize = 40;
+/// The limit of a delivery in an endless outage.
+pub(super) const MAX_ENDLESS_CALLS: usize = 2_000;
 
 /// An index into the tree: a delivery and the outcomes of its calls so far.
 pub(super) type NodeId = usize;
 
 /// What the handler did in one replay.
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
 pub(super) struct Replay {
-    /// Every call since the delivery began.
-    pub(super) calls: Vec<Call>,
+    /// Every call since the delivery began. If the runtime went on with guesses, it has the later calls too.
+    #[serde(deserialize_with = "shared")]
+    pub(super) calls: Rc<[Call]>,
     /// The calls that can complete next. Empty when the delivery is over.
     pub(super) pending: Vec<usize>,
     /// The source line of each call.
-    pub(super) lines: Vec<Option<u32>>,
+    #[serde(deserialize_with = "shared")]
+    pub(super) lines: Rc<[Option<u32>]>,
     pub(super) thrown: Option<HandlerThrow>,
     pub(super) problem: Option<HandlerProblem>,
     /// By now, a variable from an earlier delivery has changed the handler's calls.
@@ -60,19 +68,63 @@ pub(super) struct Replay {
     /// What to change, if the problem is a refusal.
     #[serde(skip)]
     pub(super) advice: Option<SqlAdvice>,
+    /// The calls that the runtime answered itself, in order, each with the JSON of its status and value.
+    #[serde(default)]
+    guesses: Vec<(usize, String)>,
+    /// The longer replay of which this is the beginning, and the index of its next guess.
+    #[serde(skip)]
+    continuation: Option<(Rc<Replay>, usize)>,
+}
+
+fn shared<'de, D: Deserializer<'de>, T: Deserialize<'de>>(deserializer: D) -> Result<Rc<[T]>, D::Error> {
+    Vec::deserialize(deserializer).map(Rc::from)
 }
 
 impl Replay {
-    fn parse(line: &[u8]) -> Option<Self> {
+    /// What the handler had done when the runtime had made `count` of its guesses.
+    fn after_guesses(self: &Rc<Self>, count: usize) -> Self {
+        let common = Self { calls: self.calls.clone(), lines: self.lines.clone(), ..Self::default() };
+        match self.guesses.get(count) {
+            Some(&(call, _)) => {
+                Self { pending: vec![call], continuation: Some((self.clone(), count)), ..common }
+            }
+            None => Self {
+                pending: self.pending.clone(),
+                thrown: self.thrown.clone(),
+                problem: self.problem.clone(),
+                ..common
+            },
+        }
+    }
+
+    /// The replay that follows this outcome, if the runtime guessed it.
+    fn if_guessed(&self, call: usize, outcome: &Outcome) -> Option<Self> {
+        let (whole, next) = self.continuation.as_ref()?;
+        let (guessed_call, result) = &whole.guesses[*next];
+        let guessed: Vec<Value> = serde_json::from_str(result).ok()?;
+        let actual: Vec<Value> = serde_json::from_str(&outcome.to_json(call)).ok()?;
+        (*guessed_call == call && guessed == actual[1..]).then(|| whole.after_guesses(next + 1))
+    }
+
+    /// Stack traces are slow, so the runtime locates only the calls that are new in a replay.
+    fn inherit_lines(&mut self, parent: &Self) {
+        let common =
+            self.calls.iter().zip(&*parent.calls).take_while(|(own, earlier)| own == earlier).count();
+        Rc::make_mut(&mut self.lines)[..common].copy_from_slice(&parent.lines[..common]);
+    }
+
+    fn parse(line: &[u8], max_calls: usize) -> Option<Self> {
         let replay: Self = serde_json::from_slice(line).ok()?;
         // Stored values are sent back verbatim in later requests, so each must be one line of JSON.
         let storable = |call: &Call| {
             !call.value.contains('\n') && serde_json::from_slice::<IgnoredAny>(call.value.as_bytes()).is_ok()
         };
-        let valid = replay.calls.len() <= MAX_CALLS
+        let valid = replay.calls.len() <= max_calls
             && replay.lines.len() == replay.calls.len()
             && replay.pending.is_sorted_by(|a, b| a < b)
             && replay.pending.iter().all(|&call| call < replay.calls.len())
+            && replay.guesses.len() <= replay.calls.len()
+            && replay.guesses.iter().all(|&(call, _)| call < replay.calls.len())
             && replay
                 .calls
                 .iter()
@@ -95,7 +147,14 @@ pub(super) struct Start {
 #[derive(Clone, PartialEq, Eq)]
 enum Edge {
     Delivery(Start),
-    Completion { parent: NodeId, call: usize, outcome: Outcome },
+    Completion { parent: NodeId, call: usize, outcome: Outcome, pace: Pace },
+}
+
+/// The handler's clock runs faster in an endless outage, so the same outcome leads to another node.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Pace {
+    Normal,
+    EndlessOutage,
 }
 
 struct Node {
@@ -151,17 +210,22 @@ impl ReplayTree {
         self.intern(None, Edge::Delivery(start))
     }
 
-    pub(super) fn child(&mut self, parent: NodeId, call: usize, outcome: Outcome) -> NodeId {
-        self.intern(Some(parent), Edge::Completion { parent, call, outcome })
+    pub(super) fn child(&mut self, parent: NodeId, call: usize, outcome: Outcome, pace: Pace) -> NodeId {
+        let guessed = self.replays.get(parent).and_then(|replay| replay.if_guessed(call, &outcome));
+        let node = self.intern(Some(parent), Edge::Completion { parent, call, outcome, pace });
+        if node == self.replays.len() {
+            self.replays.extend(guessed);
+        }
+        node
     }
 
     /// The node that differs from this one only in the model's wording.
     pub(super) fn reworded(&mut self, node: NodeId, reason: Option<&'static str>) -> NodeId {
         match self.nodes[node].edge.clone() {
             Edge::Delivery(start) => self.root(Start { reason, ..start }),
-            Edge::Completion { parent, call, outcome } => {
+            Edge::Completion { parent, call, outcome, pace } => {
                 let parent = self.reworded(parent, reason);
-                self.child(parent, call, outcome)
+                self.child(parent, call, outcome, pace)
             }
         }
     }
@@ -177,15 +241,25 @@ impl ReplayTree {
         node
     }
 
+    fn is_in_endless_outage(&self, node: NodeId) -> bool {
+        matches!(self.nodes[node].edge, Edge::Completion { pace: Pace::EndlessOutage, .. })
+    }
+
+    fn max_calls(&self, node: NodeId) -> usize {
+        if self.is_in_endless_outage(node) { MAX_ENDLESS_CALLS } else { MAX_CALLS }
+    }
+
     /// The request line for a node. A node that was replayed before is requested for verification.
     pub(super) fn request(&self, mut node: NodeId, world: HandlerWorld) -> String {
         let verify = node < self.replays.len();
-        let mut outcomes = Vec::new();
+        let (max_calls, is_endless) = (self.max_calls(node), self.is_in_endless_outage(node));
+        let (mut outcomes, mut before_outage) = (Vec::new(), 0);
         let Start { slot, attempt, now, message, reason } = loop {
             match &self.nodes[node].edge {
                 Edge::Delivery(start) => break *start,
-                Edge::Completion { parent, call, outcome } => {
+                Edge::Completion { parent, call, outcome, pace } => {
                     outcomes.push(outcome.to_json(*call));
+                    before_outage += usize::from(*pace == Pace::Normal);
                     node = *parent;
                 }
             }
@@ -196,15 +270,16 @@ impl ReplayTree {
             (world.message_id(slot, attempt), message.body(world, reason), outcomes.join(","));
         let msg = format!(r#"{{"id":"{id}","attempt":{attempt},"body":{body}}}"#);
         let contract = if world == HandlerWorld::SqlWallet { r#""contract":"sql","# } else { "" };
+        let endless = if is_endless { format!(r#""endlessFrom":{before_outage},"#) } else { String::new() };
         format!(
-            r#"{{{contract}"msg":{msg},"seed":{seed},"now":{now},"maxCalls":{MAX_CALLS},"verify":{verify},"outcomes":[{outcomes}]}}"#
+            r#"{{{contract}{endless}"msg":{msg},"seed":{seed},"now":{now},"maxCalls":{max_calls},"verify":{verify},"outcomes":[{outcomes}]}}"#
         ) + "\n"
     }
 
     /// Stores the reply to [`Self::request`], or compares it with the stored one.
     pub(super) fn record(&mut self, node: NodeId, line: &[u8]) -> Result<(), HandlerProblem> {
-        let mut replay = Replay::parse(line).ok_or(HandlerProblem::InvalidReply)?;
-        let mut refused = (replay.calls.iter_mut().enumerate())
+        let mut replay = Replay::parse(line, self.max_calls(node)).ok_or(HandlerProblem::InvalidReply)?;
+        let mut refused = (Rc::make_mut(&mut replay.calls).iter_mut().enumerate())
             .find_map(|(index, call)| Some((index, call.interpret().err()?)));
         if let Some(earlier) = self.replays.get(node) {
             let differs = earlier.calls != replay.calls || earlier.pending != replay.pending;
@@ -213,20 +288,23 @@ impl ReplayTree {
                 .or(differs.then_some(HandlerProblem::Nondeterministic))
                 .map_or(Ok(()), Err);
         }
-        if let Edge::Completion { parent, call, outcome } = &self.nodes[node].edge {
+        if let Edge::Completion { parent, call, outcome, .. } = &self.nodes[node].edge {
             let parent = &self.replays[*parent];
-            if replay.calls.starts_with(&parent.calls) {
-                // Stack traces are slow, so the runtime locates only the calls that are new in this replay.
-                replay.lines[..parent.lines.len()].copy_from_slice(&parent.lines);
+            // The parent's later calls may have followed a wrong guess.
+            let certain = if parent.continuation.is_some() { &parent.calls[..=*call] } else { &parent.calls };
+            if replay.calls.starts_with(certain) {
+                replay.inherit_lines(parent);
                 if *outcome == Outcome::Unsupported {
                     refused = Some((*call, Refusal::Unsupported(SqlAdvice::new("inserted_again"))));
                 }
             } else {
                 replay.problem.get_or_insert(HandlerProblem::Nondeterministic);
+                replay.guesses.clear();
             }
         }
         // Whatever the handler did next, it did without this statement's real result.
         if let Some((call, refusal)) = refused {
+            replay.guesses.clear();
             replay.problem = Some(replay.calls[call].problem(&refusal, replay.lines[call]));
             if let Refusal::Unsupported(advice) | Refusal::QuotedPlaceholder(advice) = refusal {
                 replay.advice = Some(advice);
@@ -234,7 +312,8 @@ impl ReplayTree {
         } else if let Some(HandlerProblem::UnsupportedSql { statement, .. }) = &replay.problem {
             replay.advice = Some(SqlAdvice::for_driver(statement));
         }
-        self.replays.push(replay);
+        let has_guessed = self.is_in_endless_outage(node) && !replay.guesses.is_empty();
+        self.replays.push(if has_guessed { Rc::new(replay).after_guesses(0) } else { replay });
         Ok(())
     }
 }

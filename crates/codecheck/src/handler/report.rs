@@ -44,6 +44,8 @@ pub struct HandlerBounds {
     pub situation: Option<HandlerSituation>,
     /// The calls of each delivery that an outage affects.
     pub outage_calls: usize,
+    /// The calls of each delivery in the run whose outage does not end.
+    pub endless_outage_calls: usize,
     /// The kinds of fault that were injected.
     pub faults: Vec<HandlerFault>,
     /// Concurrent workers. Each is a separate process that handles one message at a time.
@@ -116,6 +118,8 @@ pub enum HandlerVariant {
     Outage,
     /// The only fault is an outage of the provider's lookups.
     LookupOutage,
+    /// An outage does not end. This is one run for each outage that the handler outlasts, and not a search.
+    EndlessOutage,
 }
 
 /// One exhaustive search of a variant.
@@ -276,6 +280,21 @@ pub struct HandlerStep {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "types", ts(as = "Option<bool>", optional))]
     pub rolled_back: bool,
+    /// Present if this step ends the first of several like attempts. The run leaves out the others.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub repeated: Option<HandlerRepeat>,
+}
+
+/// Calls that a handler makes again and again. Their arguments and results can differ, as a growing delay does.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct HandlerRepeat {
+    /// The steps of one attempt.
+    pub steps: usize,
+    /// The number of attempts, with the one that is shown.
+    pub times: usize,
 }
 
 /// An exception that a handler throws on purpose.

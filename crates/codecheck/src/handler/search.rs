@@ -3,7 +3,8 @@
 use super::advice::SqlAdvice;
 use super::cause::Cause;
 use super::clients::{self, ClientMistake};
-use super::replay::{MAX_CALLS, NodeId, ReplayTree};
+use super::endless_outage::{EndlessOutages, Progress};
+use super::replay::{MAX_CALLS, MAX_ENDLESS_CALLS, NodeId, ReplayTree};
 use super::scope::{self, OUTAGE_CALLS, Scope};
 use super::state::{Action, State};
 use super::world::{MAX_DELIVERIES, WORKERS};
@@ -59,6 +60,11 @@ pub struct HandlerCheck {
     causes: Vec<Option<Cause>>,
     held: Option<Vec<HandlerStep>>,
     left_transaction: Option<HandlerLeftTransaction>,
+    /// The paths that end with the start of an outage which the handler went on to outlast.
+    outlasted: BTreeSet<usize>,
+    endless_outages: EndlessOutages,
+    /// The result of the search. It stands unless an endless outage has a finding.
+    pass: Option<HandlerReport>,
     report: Option<HandlerReport>,
     advice: Option<SqlAdvice>,
 }
@@ -66,6 +72,13 @@ pub struct HandlerCheck {
 /// What to change, if the check ended with a statement that it refused. [`HandlerProblem`] is released, so it cannot hold this.
 pub fn sql_advice(check: &HandlerCheck) -> Option<&SqlAdvice> {
     check.advice.as_ref()
+}
+
+/// Call when the host has had to stop the code. In an endless outage, that is a limit like any other, and the check passes.
+/// Returns whether the check has a report.
+pub fn finish_without_replies(check: &mut HandlerCheck) -> bool {
+    check.report = check.report.take().or(check.pass.take());
+    check.report.is_some()
 }
 
 impl HandlerCheck {
@@ -86,6 +99,9 @@ impl HandlerCheck {
             causes: Vec::new(),
             held: None,
             left_transaction: None,
+            outlasted: BTreeSet::new(),
+            endless_outages: EndlessOutages::default(),
+            pass: None,
             report: None,
             advice: None,
         };
@@ -97,6 +113,10 @@ impl HandlerCheck {
     pub fn requests(&mut self) -> String {
         for _ in 0..STATES_PER_SLICE {
             if self.report.is_some() || !self.requested.is_empty() {
+                break;
+            }
+            if self.pass.is_some() {
+                self.advance_endless_outage();
                 break;
             }
             self.advance();
@@ -113,8 +133,10 @@ impl HandlerCheck {
         } else {
             Err(HandlerProblem::InvalidReply)
         };
-        if let Err(problem) = recorded {
-            self.report.get_or_insert(HandlerReport::CouldNotCheck { problem, steps: Vec::new() });
+        if let Err(problem) = recorded
+            && !finish_without_replies(self)
+        {
+            self.report = Some(HandlerReport::CouldNotCheck { problem, steps: Vec::new() });
         }
     }
 
@@ -167,10 +189,35 @@ impl HandlerCheck {
                 self.unverified = self.tree.leaves();
             }
         } else if self.unverified.is_empty() {
-            self.report = Some(HandlerReport::Passed { bounds: self.bounds(), held: self.held.take() });
+            self.pass = Some(HandlerReport::Passed { bounds: self.bounds(), held: self.held.take() });
         } else {
             self.requested =
                 self.unverified.split_off(self.unverified.len().saturating_sub(REPLAYS_PER_BATCH));
+        }
+    }
+
+    fn advance_endless_outage(&mut self) {
+        match self.endless_outages.advance(&mut self.tree) {
+            Progress::Replay(node) => self.requested = vec![node],
+            Progress::Continuing => {}
+            Progress::Failed(run) => {
+                self.report = Some(HandlerReport::Failed { counterexamples: vec![*run] })
+            }
+            Progress::Finished => self.report = self.pass.take(),
+        }
+    }
+
+    /// Plans a run in which the outage on the path with this index does not end.
+    fn plan_endless_outage(&mut self, mut index: usize) {
+        while let Some((action, before)) = self.paths[index] {
+            if let Action::StartOutage(outage) = action
+                && self.outlasted.insert(index)
+            {
+                let start = State::new(self.world, self.scopes[self.phase]);
+                let actions = self.actions(self.paths[before]);
+                self.endless_outages.add(start, actions, outage, &mut self.tree);
+            }
+            index = before;
         }
     }
 
@@ -227,6 +274,9 @@ impl HandlerCheck {
             self.held = Some(self.steps(path));
         }
         for action in actions {
+            if state.outlasts_outage(action, &self.tree) {
+                self.plan_endless_outage(index);
+            }
             let mut state = state.clone();
             state.apply(action, &mut self.tree);
             self.frontier.push_back(Candidate {
@@ -313,6 +363,7 @@ impl HandlerCheck {
             variants: scope::variant_scopes(&self.scopes),
             situation: self.world.situation(),
             outage_calls: OUTAGE_CALLS,
+            endless_outage_calls: MAX_ENDLESS_CALLS,
             faults: self.world.faults(),
             workers: WORKERS,
             max_deliveries: MAX_DELIVERIES,

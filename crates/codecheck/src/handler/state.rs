@@ -5,7 +5,7 @@ use super::database::Database;
 use super::holds::Grounds;
 use super::messages::{Balance, Message};
 use super::provider::{Payment, Provider};
-use super::replay::{NodeId, ReplayTree, Start};
+use super::replay::{NodeId, Pace, ReplayTree, Start};
 use super::scope::{Conditions, OUTAGE_CALLS, Scope};
 use super::world::{MAX_DELIVERIES, MESSAGES, WORKERS};
 use super::{HandlerFault, HandlerService, HandlerSituation, HandlerWorld};
@@ -36,6 +36,13 @@ pub(super) struct Delivery {
     pub(super) grounds: Grounds,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Outage {
+    pub(super) service: HandlerService,
+    /// Otherwise it ends after [`OUTAGE_CALLS`].
+    pub(super) is_endless: bool,
+}
+
 #[derive(Clone, Copy)]
 pub(super) enum Action {
     Deliver {
@@ -53,9 +60,7 @@ pub(super) enum Action {
         worker: usize,
         call: usize,
     },
-    StartOutage {
-        service: HandlerService,
-    },
+    StartOutage(Outage),
     Crash {
         worker: usize,
     },
@@ -83,7 +88,7 @@ impl Action {
             | Self::DeadLetter { .. }
             | Self::LandPayment { .. } => None,
             Self::Complete { fault, .. } => fault,
-            Self::StartOutage { .. } => Some(HandlerFault::Outage),
+            Self::StartOutage(_) => Some(HandlerFault::Outage),
             Self::Crash { .. } => Some(HandlerFault::Crash),
             Self::ExpireLease { .. } => Some(HandlerFault::LeaseExpired),
             Self::Duplicate { .. } => Some(HandlerFault::DuplicateMessage),
@@ -114,7 +119,7 @@ pub(super) struct State {
     pub(super) provider: Provider,
     /// Whether a delivery of each message has written a row or called for a refund. Tracked only without keys.
     pub(super) started: [bool; MESSAGES],
-    outage: Option<HandlerService>,
+    outage: Option<Outage>,
     pub(super) world: HandlerWorld,
     pub(super) scope: Scope,
 }
@@ -248,22 +253,37 @@ impl State {
             || self.faults + u8::from(self.situation == Some(Uncounted::Interrupted)) >= MAX_DELIVERIES
     }
 
+    /// The service whose outage would make this call time out.
+    fn service_that_can_fail(&self, call: &Call) -> Option<HandlerService> {
+        let can_be_down = match self.scope.conditions {
+            Conditions::LookupOutage => call.op == Operation::Find,
+            _ => !call.is_rollback(),
+        };
+        call.service().filter(|_| can_be_down)
+    }
+
+    /// Whether the action completes a call only because the outage has ended.
+    pub(super) fn outlasts_outage(&self, action: Action, tree: &ReplayTree) -> bool {
+        let (Some(outage), Action::Complete { worker, call, .. }) = (self.outage, action) else {
+            return false;
+        };
+        let call = &tree.replay(self.delivery(worker).node).calls[call];
+        self.service_that_can_fail(call) == Some(outage.service)
+    }
+
     fn completions(&self, worker: usize, tree: &ReplayTree, actions: &mut Vec<Action>) {
         use HandlerFault::{LatePayment, SlowCall, TimeoutDone, TimeoutNotDone};
         let replay = tree.replay(self.delivery(worker).node);
         let awaits_service = replay.pending.iter().any(|&call| replay.calls[call].op != Operation::Sleep);
         for &index in &replay.pending {
             let call = &replay.calls[index];
-            let can_be_down = match self.scope.conditions {
-                Conditions::LookupOutage => call.op == Operation::Find,
-                _ => !call.is_rollback(),
-            };
-            if let Some(service) = call.service().filter(|_| can_be_down) {
-                if self.outage == Some(service) && index < OUTAGE_CALLS {
+            if let Some(service) = self.service_that_can_fail(call) {
+                let outage = self.outage.filter(|it| it.service == service);
+                if outage.is_some_and(|it| it.is_endless || index < OUTAGE_CALLS) {
                     actions.push(Action::TimeOut { worker, call: index });
                     continue;
                 }
-                actions.push(Action::StartOutage { service });
+                actions.push(Action::StartOutage(Outage { service, is_endless: false }));
             }
             let faults: &[_] = match call.op {
                 _ if self.database.blocks(worker, call) => &[Some(TimeoutNotDone)],
@@ -306,7 +326,7 @@ impl State {
             Action::TimeOut { worker, call } => {
                 return Some(self.advance(worker, call, Some(HandlerFault::TimeoutNotDone), tree));
             }
-            Action::StartOutage { service } => self.outage = Some(service),
+            Action::StartOutage(outage) => self.outage = Some(outage),
             Action::Crash { worker } => {
                 self.disturb(worker);
                 self.stop(worker);
@@ -338,7 +358,9 @@ impl State {
         let call = &tree.replay(parent).calls[index];
         let outcome = self.complete(worker, call, fault);
         self.note_call(worker, call, fault, &outcome);
-        let node = tree.child(parent, index, outcome.clone());
+        let pace =
+            if self.outage.is_some_and(|it| it.is_endless) { Pace::EndlessOutage } else { Pace::Normal };
+        let node = tree.child(parent, index, outcome.clone(), pace);
         self.workers[worker] = Some(Delivery { node, ..self.delivery(worker) });
         outcome
     }

@@ -73,7 +73,7 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> (HandlerSte
                 HandlerEvent::Call { name, args, result, line: replay.lines[call] },
             )
         }
-        Action::StartOutage { service } => (None, Some(service), HandlerEvent::Outage),
+        Action::StartOutage(outage) => (None, Some(outage.service), HandlerEvent::Outage),
         Action::Crash { worker } => (Some(worker), None, HandlerEvent::Crash),
         Action::ExpireLease { worker } => (Some(worker), Some(Broker), HandlerEvent::LeaseExpired),
         Action::Duplicate { message } => (
@@ -101,7 +101,18 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> (HandlerSte
         action.fault()
     };
     (
-        HandlerStep { worker, service, event, fault, money, thrown, reason, refused, rolled_back: false },
+        HandlerStep {
+            worker,
+            service,
+            event,
+            fault,
+            money,
+            thrown,
+            reason,
+            refused,
+            rolled_back: false,
+            repeated: None,
+        },
         outcome,
     )
 }
@@ -130,6 +141,7 @@ pub(super) fn blocked(state: &State, tree: &ReplayTree) -> Vec<HandlerStep> {
                 reason: None,
                 refused: None,
                 rolled_back: false,
+                repeated: None,
             });
         }
     }

@@ -3,6 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "the inputs are files")]
 
 mod agent_tool;
+mod endless_outage;
 mod grading;
 mod hints;
 mod node;

@@ -13,21 +13,21 @@ const INPUTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/code/hand
 const PAY: &str = "api.payments.refund(body, key=id)\napi.broker.ack()";
 
 /// The Python driver speaks the protocol of the Node.js one.
-struct Python(Node);
+pub(super) struct Python(Node);
 
 impl Python {
-    fn start() -> Self {
+    pub(super) fn start() -> Self {
         let mut command = Command::new(if cfg!(windows) { "python" } else { "python3" });
         command.args(["-I", "-B", "-X", "utf8"]).arg(Path::new(CRATE).join("tests/handler/driver.py"));
         Self(Node(command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("Python starts")))
     }
 
-    fn check(&mut self, world: HandlerWorld, source: &str) -> Value {
+    pub(super) fn check(&mut self, world: HandlerWorld, source: &str) -> Value {
         json!(self.0.check(world, source))
     }
 
     /// Checks a handler whose statements start on line 5.
-    fn run(&mut self, world: HandlerWorld, statements: &str) -> Value {
+    pub(super) fn run(&mut self, world: HandlerWorld, statements: &str) -> Value {
         let source = format!(
             "import datetime, os, random, secrets, sys, time, uuid\n\
              from datetime import date; from time import time_ns; seen = []\n\

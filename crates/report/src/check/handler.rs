@@ -223,7 +223,12 @@ impl HandlerText {
             let reason = step.reason.map(|it| self.message("model_writes", &[("reason", &it)]));
             let refused = step.refused.map(|it| self.message("refused", &[("error", &it)]));
             let undone = step.rolled_back.then(|| self.message("rolled_back", &[]));
-            for note in [reason, refused, fault, undone].into_iter().flatten().chain(totals).chain(thrown) {
+            let repeated = step.repeated.map(|it| {
+                let key = if it.steps == 1 { "repeated_step" } else { "repeated_steps" };
+                self.message(key, &[("steps", &it.steps), ("times", &it.times)])
+            });
+            let notes = [reason, refused, fault, undone, repeated].into_iter().flatten();
+            for note in notes.chain(totals).chain(thrown) {
                 table.row(["", "", &format!("  {note}")]);
             }
         }
@@ -245,6 +250,7 @@ impl HandlerText {
         lines.extend([
             self.message("accounts", &[]),
             self.message("outage_limit", &[("calls", &bounds.outage_calls)]),
+            self.message("endless_outage_limit", &[("calls", &bounds.endless_outage_calls)]),
             self.message(
                 "limits",
                 &[

@@ -102,15 +102,24 @@ async function reportWithUnitTests(check: core.LifecycleCodeCheck, sandbox: Sand
   return check.report_with_unit_tests(replies);
 }
 
+/** A limit of the sandbox is a failure, except in a handler's endless outage. */
+async function exchange(check: core.HandlerCodeCheck | core.LifecycleCodeCheck, batch: string, sandbox: SandboxConnection): Promise<void> {
+  try {
+    check.receive(new TextEncoder().encode(await sandbox.run(batch)));
+  } catch (error) {
+    const isStoppedHandler = error instanceof SandboxError && check instanceof core.HandlerCodeCheck;
+    if (!isStoppedHandler || !check.finish_without_replies()) throw error;
+  }
+}
+
 async function search(request: SandboxedCheck, signal: AbortSignal): Promise<Outcome<unknown>> {
   const { run, task } = request;
   const sandbox = await connect(request, signal);
   const check = task.runtime === 'handler' ? new core.HandlerCodeCheck(task.exercise) : new core.LifecycleCodeCheck();
-  const encoder = new TextEncoder();
   let progressDue = 0;
   try {
     for (let batch = check.next_batch(); batch !== undefined; batch = check.next_batch()) {
-      if (batch) check.receive(encoder.encode(await sandbox.run(batch)));
+      if (batch) await exchange(check, batch, sandbox);
       else await pause();
       signal.throwIfAborted();
       if (performance.now() < progressDue) continue;

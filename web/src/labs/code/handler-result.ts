@@ -43,6 +43,9 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
     ${steps.some(({ event }) => event.kind === 'call' && event.name === 'sql') ? html`<p class="note">${withCode(words.sql.reading[context.codeLanguage])}</p>` : nothing}`;
 }
 
+const outageLimits = (bounds: HandlerBounds, handler: CodeWords['handler']): TemplateResult =>
+  html`${handler.outageLimit(bounds.outage_calls)}<br />${handler.endlessOutageLimit(bounds.endless_outage_calls.toLocaleString('en'))}`;
+
 const boundsOfPass = (bounds: HandlerBounds, { handler, boundsTitle }: CodeWords): TemplateResult =>
   fold(
     boundsTitle,
@@ -50,7 +53,7 @@ const boundsOfPass = (bounds: HandlerBounds, { handler, boundsTitle }: CodeWords
       ${bounds.scopes.map(({ messages, faults }) => html`<li>${handler.scope(messages, faults)}</li>`)}
       ${bounds.variants.map(
         ({ variant, scope }) =>
-          html`<li>${handler.scope(scope.messages, scope.faults)} ${handler.variants[variant]} ${variant === 'outage' ? handler.outageLimit(bounds.outage_calls) : nothing}</li>`,
+          html`<li>${handler.scope(scope.messages, scope.faults)} ${handler.variants[variant]} ${variant === 'outage' ? outageLimits(bounds, handler) : nothing}</li>`,
       )}
       ${bounds.situation ? html`<li>${handler.situations[bounds.situation]}</li>` : nothing}
       <li>${handler.limits(bounds.workers, bounds.max_deliveries, bounds.max_calls, bounds.states.toLocaleString('en'))}</li>

@@ -87,7 +87,7 @@ function landed({ event, fault, money }: HandlerStep, isHarmful: boolean, { hand
 
 function row(step: HandlerStep, isHarmful: boolean, undone: string | undefined, words: CodeWords): SequenceStep {
   const { handler } = words;
-  const { event, fault, money, thrown, reason, refused, worker } = step;
+  const { event, fault, money, thrown, reason, refused, repeated, worker } = step;
   const [from = 'broker', to] = participantsOf(step).map(String);
   const details = [
     reason && html`<p class="wording">${cast('agent', 20)} ${handler.modelWrites(reason)}</p>`,
@@ -96,6 +96,7 @@ function row(step: HandlerStep, isHarmful: boolean, undone: string | undefined, 
     fault && fault !== 'timeout_done' && event.kind === 'call' && html`<p class="fault">${handler.fault(handler.faults[fault])}</p>`,
     thrown &&
       html`<p class="thrown">${handler.threw(thrown.message)} ${thrown.line ? html`<small>${words.line(thrown.line)}</small>` : nothing}</p>`,
+    repeated && html`<p class="repeated">${handler.repeated(repeated.steps, repeated.times)}</p>`,
     ...money.map((it) => html`<p class="money">${handler.total(subjectOf(it, words), it.actual)}</p>`),
   ].filter(Boolean);
   const isLost = fault === 'timeout_not_done' || fault === 'late_payment' || event.kind === 'blocked';

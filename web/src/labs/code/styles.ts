@@ -188,7 +188,8 @@ const layout = css`
   .fault {
     color: color-mix(in srgb, var(--aside) 70%, var(--ink));
   }
-  .money {
+  .money,
+  .repeated {
     font-weight: 700;
   }
   .card.side {

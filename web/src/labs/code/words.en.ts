@@ -250,6 +250,9 @@ export const words = {
     accounts: handler.accounts,
     outageLimit: (calls: number) =>
       `An outage affects the first ${calls} calls of each delivery, and parallel calls then complete in order.`,
+    endlessOutageLimit: (calls: string) => handler.endless_outage_limit.replace('{calls}', calls),
+    repeated: (steps: number, times: number) =>
+      (steps === 1 ? handler.repeated_step : handler.repeated_steps).replace('{steps}', String(steps)).replace('{times}', String(times)),
     unawaited: (line: number) => handler.unawaited.replace('{line}', String(line)),
     causes: handler.causes,
     advice: handler.advice,

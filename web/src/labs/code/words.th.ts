@@ -240,6 +240,9 @@ export const words: CodeWords = {
     oneAtATime: handler.one_at_a_time,
     accounts: handler.accounts,
     outageLimit: (calls) => `บริการล่มมีผลกับ ${calls} คำสั่งแรกของการรับแต่ละครั้ง และระหว่างนั้นคำสั่งที่เรียกพร้อมกันจะเสร็จตามลำดับ`,
+    endlessOutageLimit: (calls) => handler.endless_outage_limit.replace('{calls}', calls),
+    repeated: (steps, times) =>
+      (steps === 1 ? handler.repeated_step : handler.repeated_steps).replace('{steps}', String(steps)).replace('{times}', String(times)),
     unawaited: (line) => handler.unawaited.replace('{line}', String(line)),
     causes: handler.causes,
     advice: handler.advice,

@@ -4,7 +4,7 @@ use crate::command::Context;
 use crate::host::Child;
 use codecheck::SourceLanguage;
 use codecheck::handler::{HandlerCheck, HandlerWorld, exercise};
-use codecheck::internal::{add_unit_tests, unit_test_request};
+use codecheck::internal::{add_unit_tests, finish_without_replies, unit_test_request};
 use codecheck::lifecycle::{Check, ErrorCode, Report, Verdict};
 use report::check::internal::set_handler_result;
 use report::check::{FileError, FileResult};
@@ -113,6 +113,7 @@ impl<'a> Runner<'a> {
             self.show_progress(&file.name, progress.done * 100 / progress.total);
             match self.replay(&check.requests()) {
                 Ok(replies) => check.reply(replies.as_bytes()),
+                Err(_) if finish_without_replies(&mut check) => {}
                 Err(error) => file.error = Some(error),
             }
         }

@@ -8,7 +8,7 @@ pub(super) use sql::Response;
 use sql::Transaction;
 
 /// A worker, and the number of its transaction or SQL connection.
-pub(super) type Owner = (usize, Option<u8>);
+pub(super) type Owner = (usize, Option<u16>);
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Row {
@@ -91,7 +91,7 @@ impl Database {
     }
 
     /// Rolls back one transaction of a worker, or all of them for `None`.
-    pub(super) fn roll_back(&mut self, worker: usize, tx: Option<u8>) {
+    pub(super) fn roll_back(&mut self, worker: usize, tx: Option<u16>) {
         self.end(|holder| holder.0 == worker && (tx.is_none() || holder.1 == tx), false);
     }
 
