@@ -3,6 +3,7 @@
 import nodeCrypto from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import Module, { syncBuiltinESMExports } from 'node:module';
+import os from 'node:os';
 import { resolve } from 'node:path';
 import { performance as realPerformance } from 'node:perf_hooks';
 import { createInterface } from 'node:readline';
@@ -53,7 +54,37 @@ process.hrtime = Object.assign(hrtime, { bigint: nanoseconds });
 const realTimeout = globalThis.setTimeout;
 const realWait = timers.setTimeout;
 timers.setTimeout = (...args) => (globalThis.setTimeout === realTimeout ? realWait : promisify(globalThis.setTimeout))(...args);
+
+let hostname = os.hostname();
+os.hostname = () => hostname;
 syncBuiltinESMExports();
+
+/** Above every real process ID, so that code which signals itself cannot reach another process. */
+const FIRST_PID = 5_000_000;
+/** So that a parent has no worker's ID. */
+const FIRST_PARENT_PID = 6_000_000;
+
+/** @param {number} worker */
+function becomeWorker(worker) {
+  hostname = `worker-${worker}`;
+  Object.assign(process.env, { HOSTNAME: hostname, COMPUTERNAME: hostname });
+  // One is read-only, and the other has a native getter.
+  delete process.pid;
+  delete process.ppid;
+  Object.assign(process, { pid: FIRST_PID + worker, ppid: FIRST_PARENT_PID + worker });
+}
+
+/**
+ * Adds `process` to the modules whose imports are bound in each load, so that `import { pid }` follows the worker.
+ * @param {{ names: RegExp, get(name: string): object } | undefined} modules
+ */
+function withProcess(modules) {
+  const ownName = /^(node:)?process$/;
+  return {
+    names: modules ? new RegExp(`${ownName.source}|${modules.names.source}`) : ownName,
+    get: (/** @type {string} */ name) => (ownName.test(name) ? process : modules.get(name)),
+  };
+}
 
 /**
  * Makes every `require` and `import` take the simulated modules, also in a neighboring file or an installed package.
@@ -78,12 +109,13 @@ async function start([runtime, source, seemsTyped]) {
   const body = `'use strict';${runtime.replace(/^export /gm, '')}\nreturn { createRuntime, modules: typeof modules === 'object' ? modules : undefined };`;
   const { createRuntime, modules } = compileFunction(body, ['addEventListener'], { filename: 'dlq-lab-runtime' })(addEventListener);
   if (modules) replaceInstalled(modules);
-  const evaluate = await compileModule(path, source, { modules, seemsTyped });
+  const evaluate = await compileModule(path, source, { modules: withProcess(modules), seemsTyped });
   const load = (globals = {}) => {
     Object.assign(globalThis, globals);
     return evaluate();
   };
-  return createRuntime(load, lineOf, (/** @type {Uint8Array} */ bytes) => nodeCrypto.createHash('sha256').update(bytes).digest());
+  const sha256 = (/** @type {Uint8Array} */ bytes) => nodeCrypto.createHash('sha256').update(bytes).digest();
+  return createRuntime(load, lineOf, sha256, becomeWorker);
 }
 
 let reply;

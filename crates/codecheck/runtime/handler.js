@@ -23,6 +23,9 @@ const CALL_DURATION_MS = 10;
 /** In an endless outage, so that a loop reaches its deadline however briefly it sleeps. */
 const SLOW_CALL_DURATION_MS = 1_000;
 
+/** The seed of the first delivery, whose worker is also the one that stays alive. */
+const FIRST_WORKER = 1;
+
 const { parse, stringify } = JSON;
 const realSetTimeout = setTimeout;
 
@@ -56,14 +59,16 @@ export const contracts = {
  *
  * Replies come from a fresh instance of the code, as after a restart. Each request also runs on one long-lived
  * instance. If the two ever differ, the handler depends on memory that the search does not model, and the
- * verification that precedes a pass reports it.
+ * verification that precedes a pass reports it. A delivery's seed also numbers its worker, so two instances are compared
+ * as one worker.
  *
  * @param {Load} load Evaluates the learner's source again.
  * @param {LineOf} lineOf Finds the learner's line in an error's stack.
  * @param {Sha256} [sha256] Backs `crypto.subtle.digest`. The real one will not do, because a replay cannot wait for a task.
+ * @param {(worker: number) => void} [becomeWorker] Gives the process that worker's ID and host name, if the host has them.
  * @returns {(line: string) => Promise<string>}
  */
-export function createRuntime(load, lineOf, sha256) {
+export function createRuntime(load, lineOf, sha256, becomeWorker) {
   /** @type {Replay} */
   let current;
   const longLived = once(load);
@@ -79,8 +84,9 @@ export function createRuntime(load, lineOf, sha256) {
     doubt ??= bugIn(reason, lineOf);
   });
 
-  /** @param {string} line @param {Load} instance @param {boolean} locate */
-  async function run(line, instance, locate) {
+  /** @param {string} line @param {Load} instance @param {number} worker */
+  async function run(line, instance, worker, locate = false) {
+    becomeWorker?.(worker);
     const globals = new Set(Object.keys(globalThis));
     current = new Replay(parse(line), lineOf, onLateCall);
     await current.run(instance, locate);
@@ -91,8 +97,19 @@ export function createRuntime(load, lineOf, sha256) {
     return current;
   }
 
+  /** Runs the request on an instance that has run before. @param {string} line @param {Replay} fresh @param {Load} used @param {number} worker */
+  async function compare(line, fresh, used, worker) {
+    if (doubt) return;
+    const again = await run(line, used, worker);
+    if (fresh.matches(again)) return;
+    const { seed } = fresh.request;
+    if (worker !== seed && again.matches(await run(line, load, worker))) return;
+    doubt = again.hasMisusedConnection ? again.problem : { kind: 'shared_state' };
+    if (!fresh.matches(await run(line, load, seed))) fresh.problem = { kind: 'nondeterministic' };
+  }
+
   return async (line) => {
-    const { verify, endlessFrom } = /** @type {ReplayRequest} */ (parse(line));
+    const { seed, verify, endlessFrom } = /** @type {ReplayRequest} */ (parse(line));
     if (verify && !verifying) {
       verifying = true;
       // Lets any foreign promise that was not awaited make its late call.
@@ -101,14 +118,9 @@ export function createRuntime(load, lineOf, sha256) {
     const restore = install(overrides);
     try {
       const instance = once(load);
-      const fresh = await run(line, instance, !verify);
-      for (const used of verify ? [instance, longLived] : [longLived]) {
-        if (doubt || endlessFrom !== undefined) break;
-        const again = await run(line, used, false);
-        if (fresh.matches(again)) continue;
-        doubt = again.hasMisusedConnection ? again.problem : { kind: 'shared_state' };
-        if (!fresh.matches(await run(line, load, false))) fresh.problem = { kind: 'nondeterministic' };
-      }
+      const fresh = await run(line, instance, seed, !verify);
+      if (verify) await compare(line, fresh, instance, seed);
+      if (endlessFrom === undefined) await compare(line, fresh, longLived, FIRST_WORKER);
       const problem = fresh.problem ?? (verify || doubt?.kind !== 'shared_state' ? doubt : undefined);
       const sharesState = doubt?.kind === 'shared_state' || undefined;
       const { calls, lines, thrown, guesser } = fresh;

@@ -7,7 +7,9 @@ its recorded outcome, and the first call without one unwinds the handler with a 
 import datetime
 import math
 import os
+import platform
 import random
+import socket
 import sys
 import time
 import uuid
@@ -19,7 +21,7 @@ from json import dumps, loads
 from numbers import Number
 from opcode import opmap
 from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType, SimpleNamespace, TracebackType
-from typing import Any, NoReturn, Self
+from typing import Any, NamedTuple, NoReturn, Self
 
 Json = dict[str, Any]
 Variables = dict[str, object]
@@ -35,6 +37,18 @@ CALL_DURATION_MS = 10
 SLOW_CALL_DURATION_MS = 1_000
 # Cleanup code makes a few calls while a suspension unwinds it. More than this is a loop that catches everything.
 MAX_IGNORED_CALLS = 8
+# The seed of the first delivery, whose worker is also the one that stays alive.
+FIRST_WORKER = 1
+# Above every real process ID, so that code which signals itself cannot reach another process.
+FIRST_PID = 5_000_000
+FIRST_PARENT_PID = 6_000_000
+
+
+class Instance(NamedTuple):
+    """The learner's code in one worker. It is loaded when its variables are first needed."""
+
+    worker: int
+    variables: Callable[[], Variables]
 
 
 def create_runtime(load: Callable[[Variables], Variables], filename: str) -> Callable[[str], str]:
@@ -42,34 +56,44 @@ def create_runtime(load: Callable[[Variables], Variables], filename: str) -> Cal
 
     Replies come from a fresh instance of the code, as after a restart. Each request also runs on one long-lived
     instance. If the two ever differ, the handler depends on memory that the search does not model, and the
-    verification that precedes a pass reports it.
+    verification that precedes a pass reports it. A delivery's seed also numbers its worker, so two instances are
+    compared as one worker.
 
     `load` runs the learner's source in a new module that starts with the given globals, and `filename` identifies
     that source in a stack. While a request runs, `time` and `random` are simulated for the whole calling thread.
     """
 
-    def new_instance() -> Callable[[], Variables]:
-        return cache(lambda: load({"hash": salted_hash, "IdempotencyError": IdempotencyError}))
+    def start(worker: int) -> Instance:
+        return Instance(worker, cache(lambda: load({"hash": salted_hash, "IdempotencyError": IdempotencyError})))
 
-    def run(line: str, instance: Callable[[], Variables]) -> Replay:
-        replay = Replay(loads(line), filename)
-        replay.run(instance)
+    def run(line: str, instance: Instance) -> Replay:
+        os.environ["HOSTNAME"] = os.environ["COMPUTERNAME"] = host_name(instance.worker)
+        replay = Replay(loads(line), filename, instance.worker)
+        replay.run(instance.variables)
         return replay
 
-    long_lived = new_instance()
+    def has_memory(line: str, fresh: Replay, used: Instance) -> bool:
+        """Whether an instance that has run before makes other calls than a new one."""
+        again = run(line, used)
+        if fresh.matches(again):
+            return False
+        return used.worker == fresh.worker or not again.matches(run(line, start(used.worker)))
+
+    long_lived = start(FIRST_WORKER)
     shares_state = False
 
     def answer(line: str) -> str:
         nonlocal shares_state
+        request = loads(line)
+        seed, verify = request["seed"], request["verify"]
         with installed(OVERRIDES):
-            instance = new_instance()
+            instance = start(seed)
             fresh = run(line, instance)
-            verify = fresh.request["verify"]
             for used in (instance, long_lived) if verify else (long_lived,):
-                if shares_state or fresh.guesser or fresh.matches(run(line, used)):
+                if shares_state or fresh.guesser or not has_memory(line, fresh, used):
                     continue
                 shares_state = True
-                if not fresh.matches(run(line, new_instance())):
+                if not fresh.matches(run(line, start(seed))):
                     fresh.problem = {"kind": "nondeterministic"}
         remove_log_handlers()
         problem = fresh.problem or ({"kind": "shared_state"} if verify and shares_state else None)
@@ -168,8 +192,9 @@ class Replay:
 
     current: "Replay | None" = None
 
-    def __init__(self, request: Json, filename: str) -> None:
+    def __init__(self, request: Json, filename: str, worker: int) -> None:
         self.request = request
+        self.worker = worker
         self.contract = CONTRACTS[request.get("contract", "api")]
         self.filename = filename
         self.thread = get_ident()
@@ -668,7 +693,26 @@ def advise(error: BaseException) -> str | None:
     return None
 
 
-# Clocks and randomness that are equal in every replay of a delivery and differ between deliveries
+# Clocks, randomness and identities that are equal in every replay of a delivery and differ between deliveries
+
+
+def host_name(worker: int) -> str:
+    return f"worker-{worker}"
+
+
+def uname_of(replay: Replay, real: Function) -> object:
+    system, _, *others = real()
+    return os.uname_result((system, host_name(replay.worker), *others))
+
+
+def platform_of(replay: Replay, real: Function) -> object:
+    machine = real()
+    name = host_name(replay.worker)
+    return platform.uname_result(machine.system, name, machine.release, machine.version, machine.machine)
+
+
+def address_of(replay: Replay, real: Function, name: str) -> object:
+    return f"10.0.0.{replay.worker}" if name == host_name(replay.worker) else real(name)
 
 
 def salted_hash(value: object, /) -> int:
@@ -739,6 +783,15 @@ def simulations() -> Iterator[Override]:
     for name in ("uuid1", "uuid6", "uuid7"):
         if hasattr(uuid, name):
             yield simulate(uuid, name, lambda *_, **__: uuid.uuid4())
+    yield simulate(os, "getpid", lambda replay, _: FIRST_PID + replay.worker)
+    yield simulate(os, "getppid", lambda replay, _: FIRST_PARENT_PID + replay.worker)
+    yield simulate(socket, "gethostname", lambda replay, _: host_name(replay.worker))
+    yield simulate(socket, "getfqdn", lambda replay, _, name="": name or host_name(replay.worker))
+    yield simulate(socket, "gethostbyname", address_of)
+    yield simulate(platform, "uname", platform_of)
+    yield simulate(uuid, "getnode", lambda replay, _: replay.worker)
+    if hasattr(os, "uname"):
+        yield simulate(os, "uname", uname_of)
 
 
 OVERRIDES = list(simulations())

@@ -13,6 +13,7 @@ mod sql_clients;
 mod sql_refusals;
 mod state_machines;
 mod unit_tests;
+mod worker_identity;
 
 use serde_json::Value;
 use std::fs;
