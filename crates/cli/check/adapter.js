@@ -1,10 +1,10 @@
 // Loads a learner's JavaScript and serves a runtime of `codecheck`. The CLI prepends the loader (compileModule).
-// The first line of standard input is the JSON array [runtime, source, seemsTyped], because a Windows command line is too short for them.
+// The first line of standard input is the JSON array [runtime, source, seemsTyped, isHandler], because a Windows command line is too short.
 import nodeCrypto from 'node:crypto';
-import { writeFileSync } from 'node:fs';
+import { realpathSync, writeFileSync } from 'node:fs';
 import Module, { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
-import { resolve } from 'node:path';
+import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { performance as realPerformance } from 'node:perf_hooks';
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
@@ -104,18 +104,39 @@ function replaceInstalled(modules) {
   Module.register(`data:text/javascript,${encodeURIComponent(hook)}`);
 }
 
-/** @param {[runtime: string, source: string, seemsTyped: boolean]} job */
-async function start([runtime, source, seemsTyped]) {
+/** The learner's files that the checked one imports. Node.js loads each only once, so all workers share its variables. */
+function watchImports() {
+  /** @type {Set<string>} */
+  const files = new Set();
+  const directory = realpathSync(dirname(path));
+  const { _resolveFilename: resolveFilename } = Module;
+  Module._resolveFilename = (name, parent, ...rest) => {
+    const found = resolveFilename(name, parent, ...rest);
+    const parts = relative(directory, found).split(sep);
+    const isLearnersCode = isAbsolute(found) && !parts.includes('node_modules') && !found.endsWith('.json');
+    if (parent?.filename === path && isLearnersCode) files.add(parts.join('/'));
+    return found;
+  };
+  return files;
+}
+
+/** @param {[runtime: string, source: string, seemsTyped: boolean, isHandler: boolean]} job */
+async function start([runtime, source, seemsTyped, isHandler]) {
   const body = `'use strict';${runtime.replace(/^export /gm, '')}\nreturn { createRuntime, modules: typeof modules === 'object' ? modules : undefined };`;
   const { createRuntime, modules } = compileFunction(body, ['addEventListener'], { filename: 'dlq-lab-runtime' })(addEventListener);
   if (modules) replaceInstalled(modules);
+  const imported = watchImports();
   const evaluate = await compileModule(path, source, { modules: withProcess(modules), seemsTyped });
   const load = (globals = {}) => {
     Object.assign(globalThis, globals);
     return evaluate();
   };
   const sha256 = (/** @type {Uint8Array} */ bytes) => nodeCrypto.createHash('sha256').update(bytes).digest();
-  return createRuntime(load, lineOf, sha256, becomeWorker);
+  const answer = createRuntime(load, lineOf, sha256, becomeWorker);
+  return async (/** @type {string} */ line) => {
+    const reply = await answer(line);
+    return isHandler && imported.size > 0 ? JSON.stringify({ ...JSON.parse(reply), uncheckedFiles: [...imported] }) : reply;
+  };
 }
 
 let reply;

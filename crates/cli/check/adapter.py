@@ -1,8 +1,8 @@
 """Loads a learner's Python and serves a runtime of `codecheck`. Usage: adapter.py FILE SECONDS [-].
 
 With `-`, the first line of standard input is the JSON array [runtime, source, set_order], because a Windows command
-line is too short for them. For a state machine, it ends with unit_tests. Without `-`, the source is FILE, and the
-runtime and set_order are the checkout's, for a state machine.
+line is too short for them. It ends with unit_tests for a state machine, and with null and neighbors for a handler.
+Without `-`, the source is FILE, and the runtime and set_order are the checkout's, for a state machine.
 """
 
 from __future__ import annotations
@@ -61,7 +61,12 @@ class Server:
         os._exit(0)
 
     def start(
-        self, runtime_source: str | bytes, source: str | bytes, order_source: str | bytes, tests_source: str = ""
+        self,
+        runtime_source: str | bytes,
+        source: str | bytes,
+        order_source: str | bytes,
+        tests_source: str | None = None,
+        neighbors_source: str | None = None,
     ) -> Callable[[str], str]:
         """Runs the source, never cached bytecode, and skips its `__main__` block."""
         # The runtime's imports come first, so that a neighboring file cannot shadow them.
@@ -73,6 +78,9 @@ class Server:
         directory, file_name = os.path.split(os.path.realpath(self.path))
         stem = file_name.rpartition(".")[0]
         name = "checked_module" if stem in sys.modules or stem in sys.stdlib_module_names else stem
+        if neighbors_source:
+            neighbors = create_module("neighbors", neighbors_source).Neighbors(directory, name, runtime.importing)
+            create = partial(create, switch_worker=neighbors.switch)
         # Last, so that one student's `copy.py` cannot replace the standard library for the files beside it.
         sys.path.append(directory)
         sys.argv = [self.path]

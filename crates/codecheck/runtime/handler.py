@@ -51,7 +51,9 @@ class Instance(NamedTuple):
     variables: Callable[[], Variables]
 
 
-def create_runtime(load: Callable[[Variables], Variables], filename: str) -> Callable[[str], str]:
+def create_runtime(
+    load: Callable[[Variables], Variables], filename: str, switch_worker: Function | None = None
+) -> Callable[[str], str]:
     """Creates the function that answers the request lines of one check.
 
     Replies come from a fresh instance of the code, as after a restart. Each request also runs on one long-lived
@@ -61,12 +63,15 @@ def create_runtime(load: Callable[[Variables], Variables], filename: str) -> Cal
 
     `load` runs the learner's source in a new module that starts with the given globals, and `filename` identifies
     that source in a stack. While a request runs, `time` and `random` are simulated for the whole calling thread.
+    If the code can import other files of the learner's, `switch_worker` gives it a worker's own copy of them.
     """
 
     def start(worker: int) -> Instance:
         return Instance(worker, cache(lambda: load({"hash": salted_hash, "IdempotencyError": IdempotencyError})))
 
-    def run(line: str, instance: Instance) -> Replay:
+    def run(line: str, instance: Instance, *, is_new: bool = True) -> Replay:
+        if switch_worker:
+            switch_worker(instance.worker, is_long_lived=instance is long_lived, restarts=is_new)
         os.environ["HOSTNAME"] = os.environ["COMPUTERNAME"] = host_name(instance.worker)
         replay = Replay(loads(line), filename, instance.worker)
         replay.run(instance.variables)
@@ -74,7 +79,7 @@ def create_runtime(load: Callable[[Variables], Variables], filename: str) -> Cal
 
     def has_memory(line: str, fresh: Replay, used: Instance) -> bool:
         """Whether an instance that has run before makes other calls than a new one."""
-        again = run(line, used)
+        again = run(line, used, is_new=False)
         if fresh.matches(again):
             return False
         return used.worker == fresh.worker or not again.matches(run(line, start(used.worker)))
@@ -103,6 +108,23 @@ def create_runtime(load: Callable[[Variables], Variables], filename: str) -> Cal
         return dumps({**reply, **fresh.driver_facts, "thrown": fresh.thrown, "problem": problem}, separators=(",", ":"))
 
     return answer
+
+
+@contextmanager
+def importing(name: str) -> Iterator[None]:
+    """Only a worker's first replay imports a file, so that must neither count as a call nor use up random numbers."""
+    replay = running()
+    if replay is None:
+        yield
+        return
+    state, was_importing = random.getstate(), replay.is_importing
+    random.seed(f"{replay.worker} {name}")
+    replay.is_importing = True
+    try:
+        yield
+    finally:
+        replay.is_importing = was_importing
+        random.setstate(state)
 
 
 def remove_log_handlers() -> None:
@@ -208,6 +230,7 @@ class Replay:
         self.now: int = request["now"]
         self.guesser = Guesser() if "endlessFrom" in request else None
         self.takes_reason = "reason" in request["msg"]["body"]
+        self.is_importing = False
         self.over = False
         self.ignored_calls = 0
 
@@ -310,7 +333,8 @@ class Replay:
     def sleep(self, duration: object, unit_ms: int) -> None:
         if not isinstance(duration, int | float) or not math.isfinite(duration):
             self.misuse(f"sleep takes a number, got {describe(duration)}")
-        self.call("sleep", amount=min(max(int(duration * unit_ms), 0), MAX_INTEGER))
+        if not self.is_importing:
+            self.call("sleep", amount=min(max(int(duration * unit_ms), 0), MAX_INTEGER))
 
     def suspend(self) -> NoReturn:
         self.over = True

@@ -7,6 +7,7 @@ mod handlers;
 mod journey;
 mod judges;
 mod mutants;
+mod neighbors;
 mod pasted;
 mod sql;
 mod sql_clients;

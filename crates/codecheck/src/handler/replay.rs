@@ -35,6 +35,7 @@ use super::{HandlerProblem, HandlerThrow, HandlerWorld};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 pub(super) const MAX_CALLS: usize = 40;
@@ -60,6 +61,9 @@ pub(super) struct Replay {
     /// By now, a variable from an earlier delivery has changed the handler's calls.
     #[serde(default, rename = "sharesState")]
     shares_state: bool,
+    /// The learner's other files that the host cannot reload. The CLI's adapter adds them.
+    #[serde(default, rename = "uncheckedFiles")]
+    unchecked_files: Vec<String>,
     #[serde(default)]
     pub(super) clients: Vec<Client>,
     /// The line that reads the `rowcount` of a closed psycopg cursor.
@@ -187,6 +191,10 @@ impl ReplayTree {
 
     pub(super) fn shares_state(&self) -> bool {
         self.replays.iter().any(|replay| replay.shares_state)
+    }
+
+    pub(super) fn unchecked_files(&self) -> BTreeSet<&String> {
+        self.replays.iter().flat_map(|replay| &replay.unchecked_files).collect()
     }
 
     pub(super) fn replay(&self, node: NodeId) -> &Replay {

@@ -74,6 +74,11 @@ pub fn sql_advice(check: &HandlerCheck) -> Option<&SqlAdvice> {
     check.advice.as_ref()
 }
 
+/// The files whose variables all workers shared, because the host cannot reload them.
+pub fn unchecked_files(check: &HandlerCheck) -> Vec<String> {
+    check.tree.unchecked_files().into_iter().cloned().collect()
+}
+
 /// Call when the host has had to stop the code. In an endless outage, that is a limit like any other, and the check passes.
 /// Returns whether the check has a report.
 pub fn finish_without_replies(check: &mut HandlerCheck) -> bool {

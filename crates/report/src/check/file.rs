@@ -5,7 +5,7 @@ use super::{Document, JSON_VERSION, SHARED, Subject, text};
 use crate::{Color, Options, printable};
 use codecheck::SourceLanguage;
 use codecheck::handler::{HandlerBounds, HandlerCheck, HandlerCounterexample, HandlerReport, HandlerStep};
-use codecheck::internal::{SqlAdvice, has_code_fence, sql_advice};
+use codecheck::internal::{SqlAdvice, has_code_fence, sql_advice, unchecked_files};
 use codecheck::lifecycle::{ErrorCode, Report, Verdict};
 use scanner::Input;
 use serde::Serialize;
@@ -30,12 +30,15 @@ pub struct FileResult {
     pub error: Option<FileError>,
     /// What to change, if the handler's report is a refusal.
     advice: Option<SqlAdvice>,
+    /// The files that a handler imports, and whose variables all workers shared.
+    unchecked_files: Vec<String>,
 }
 
-/// Stores a finished check's report, with the advice that the report itself cannot hold.
+/// Stores a finished check's report, with what the report itself cannot hold.
 pub fn set_handler_result(file: &mut FileResult, check: &HandlerCheck) {
     file.handler = check.report().cloned();
     file.advice = sql_advice(check).cloned();
+    file.unchecked_files = unchecked_files(check);
 }
 
 /// Why a file could not be checked.
@@ -79,6 +82,8 @@ pub(super) enum FileDocument<'a> {
         bounds: Option<&'a HandlerBounds>,
         /// The run that leads to the error, or to a hold that a pass accepts.
         steps: &'a [HandlerStep],
+        #[serde(skip_serializing_if = "<[_]>::is_empty")]
+        unchecked_files: &'a [String],
     },
 }
 
@@ -135,6 +140,13 @@ impl FileResult {
         Some(error)
     }
 
+    /// What a pass does not cover, or why another result may be wrong.
+    pub(super) fn unchecked_files_note(&self, options: Options) -> Option<String> {
+        let has_passed = self.verdict() == Verdict::Passes;
+        (!self.unchecked_files.is_empty())
+            .then(|| HandlerText(options).unchecked_files(&self.unchecked_files, has_passed))
+    }
+
     pub(super) fn painted_verdict(&self, options: Options) -> String {
         let color = match self.verdict() {
             Verdict::Passes => Color::Green,
@@ -171,6 +183,7 @@ impl FileResult {
             counterexamples: self.counterexamples(),
             bounds,
             steps: steps.unwrap_or_default(),
+            unchecked_files: &self.unchecked_files,
         }
     }
 
@@ -189,6 +202,7 @@ impl FileResult {
                 paragraphs.extend(text.paragraphs(report, self.advice.as_ref(), self.input()));
                 paragraphs.extend((self.task == Some("agent-tool")).then(|| text.agent_note(report)));
             }
+            paragraphs.extend(self.unchecked_files_note(options).map(|it| options.paint(Color::Yellow, &it)));
             if let (Some("inbox-sql"), Some(language), Some(error)) =
                 (self.task, self.language, self.explained_error(options))
             {

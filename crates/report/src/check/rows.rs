@@ -59,7 +59,7 @@ pub fn write_rows(
     }
 }
 
-/// The main reason why a file does not pass.
+/// The main reason why a file does not pass, or what its pass leaves out.
 #[derive(Default)]
 struct Reason {
     code: String,
@@ -99,6 +99,9 @@ impl Reason {
                 it.field.to_owned(),
                 options.display(&format!("{}: {} ≠ {}", it.field, it.actual, it.expected)),
             ),
+            (Verdict::Passes, ..) => {
+                (String::new(), result.unchecked_files_note(options).unwrap_or_default())
+            }
             _ => {
                 let error = result.explained_error(options).unwrap_or_default();
                 let text = format!("{} {}", error.message, options.display(&error.detail)).trim().to_owned();

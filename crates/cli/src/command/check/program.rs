@@ -12,6 +12,7 @@ use std::io::ErrorKind;
 use std::time::Duration;
 
 const PYTHON_ADAPTER: &str = include_str!("../../../check/adapter.py");
+const PYTHON_NEIGHBORS: &str = include_str!("../../../check/neighbors.py");
 const JAVASCRIPT_ADAPTER: &str = include_str!("../../../check/adapter.js");
 
 /// Runs the next argument without the working directory in `sys.path`, where a file could shadow the adapter's imports.
@@ -110,9 +111,10 @@ impl Program {
             (SourceLanguage::Python, Some(STATE_MACHINE)) => {
                 json!([runtime, source, PYTHON_SET_ORDER, PYTHON_UNIT_TESTS])
             }
-            (SourceLanguage::Python, _) => json!([runtime, source, PYTHON_SET_ORDER]),
+            (SourceLanguage::Python, _) => json!([runtime, source, PYTHON_SET_ORDER, null, PYTHON_NEIGHBORS]),
             _ => {
-                json!([runtime, source, recognize(None, source).language == Some(SourceLanguage::TypeScript)])
+                let seems_typed = recognize(None, source).language == Some(SourceLanguage::TypeScript);
+                json!([runtime, source, seems_typed, file.task != Some(STATE_MACHINE)])
             }
         };
         Ok(Program {
