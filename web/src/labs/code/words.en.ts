@@ -46,7 +46,7 @@ export const words = {
     counts: {
       regressed: (count: number) => `you broke ${counted(count, 'invariant')} that held`,
       fixed: (count: number) => `you fixed ${counted(count, 'invariant')}`,
-      longerRun: (count: number) => `you fixed the earlier failing run of ${counted(count, 'invariant')} that a longer run still breaks`,
+      longerRun: (count: number) => `${counted(count, 'invariant')} ${count === 1 ? 'is' : 'are'} still broken, but only after more steps`,
       otherRun: (count: number) => `the failing run changed for ${counted(count, 'invariant')}`,
     },
     list: (parts: string[]) => `${parts.join('; ')}.`,

@@ -44,7 +44,7 @@ export const words: CodeWords = {
     counts: {
       regressed: (count) => `มี ${count} ข้อที่เคยผ่านแต่กลับไม่ผ่าน`,
       fixed: (count) => `ผ่านเพิ่มอีก ${count} ข้อ`,
-      longerRun: (count) => `มี ${count} ข้อที่แก้กรณีเดิมได้แล้วแต่ยังผิดในลำดับเหตุการณ์ที่ยาวกว่า`,
+      longerRun: (count) => `มี ${count} ข้อที่ยังไม่ผ่าน แต่ต้องทำหลายขั้นกว่าเดิมจึงจะผิด`,
       otherRun: (count) => `มี ${count} ข้อที่ลำดับเหตุการณ์ที่ผิดเปลี่ยนไป`,
     },
     list: (parts) => parts.join(' และ'),
