@@ -1,4 +1,5 @@
 // A full check of each task's solution, from the click to the verdict. Results are asserted, times only printed.
+import { readFileSync } from 'node:fs';
 import { sized } from './benchmark.ts';
 import { checkInPage, solutionOf } from './code-driver.ts';
 import { expect, test, whole } from './lab.ts';
@@ -48,5 +49,22 @@ test('full code checks in Python', async ({ page }) => {
     const times: number[] = [];
     for (let round = 0; round < ROUNDS; round++) times.push(await time(task));
     console.log(`Python check of ${task}: median ${times.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)]} ms (budget 5000)`);
+  }
+});
+
+test('full checks of a handler that retries every call forever', async ({ page }) => {
+  test.slow();
+  for (const [extension, budget] of Object.entries({ js: 1000, py: 5000 })) {
+    const source = readFileSync(new URL(`../code/handlers/key-expiry.endless-retry.${extension}`, import.meta.url), 'utf8');
+    await page.goto('./code.html?lang=en#key-expiry');
+    const times: number[] = [];
+    // The first round starts Python.
+    for (let round = 0; round <= ROUNDS; round++) {
+      const { verdict, milliseconds } = await page.evaluate(checkInPage, source);
+      expect(verdict).toBe('passed');
+      if (round > 0) times.push(Math.round(milliseconds));
+    }
+    const median = times.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)];
+    console.log(`check of an endless retry loop (${extension}): median ${median} ms (budget ${budget})`);
   }
 });

@@ -1,15 +1,11 @@
-// Loads a learner's JavaScript and serves a runtime of `codecheck`. The CLI prepends the loader (compileModule).
+// Loads a learner's JavaScript and serves a runtime of `codecheck`. The CLI prepends the loader (compileModule) and built-ins.js (becomeWorker).
 // The first line of standard input is the JSON array [runtime, source, seemsTyped, isHandler], because a Windows command line is too short.
-import nodeCrypto from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { realpathSync, writeFileSync } from 'node:fs';
-import Module, { syncBuiltinESMExports } from 'node:module';
-import os from 'node:os';
+import Module from 'node:module';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
-import { performance as realPerformance } from 'node:perf_hooks';
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
-import timers from 'node:timers/promises';
-import { promisify } from 'node:util';
 import { compileFunction } from 'node:vm';
 
 const path = resolve(process.argv[1]);
@@ -34,45 +30,6 @@ process.on('uncaughtException', (error) => {
 
 /** The handler runtime listens for one worker event, which Node.js spells differently. */
 const addEventListener = (_type, listener) => process.on('unhandledRejection', (reason) => listener({ reason }));
-
-// The handler runtime simulates Web Crypto's randomness. As in the page, these two draw from it.
-nodeCrypto.randomUUID = () => globalThis.crypto.randomUUID();
-nodeCrypto.randomBytes = (size) => globalThis.crypto.getRandomValues(Buffer.alloc(size));
-
-// It also simulates the global clock and timers, to which Node.js's own then defer.
-const realNow = realPerformance.now.bind(realPerformance);
-const now = () => (globalThis.performance === realPerformance ? realNow() : globalThis.performance.now());
-const nanoseconds = () => BigInt(Math.round(now() * 1000)) * 1000n;
-/** @param {[seconds: number, nanoseconds: number]} since */
-function hrtime([seconds, rest] = [0, 0]) {
-  const elapsed = nanoseconds() - BigInt(seconds) * 1_000_000_000n - BigInt(rest);
-  return [Number(elapsed / 1_000_000_000n), Number(elapsed % 1_000_000_000n)];
-}
-realPerformance.now = now;
-process.uptime = () => now() / 1000;
-process.hrtime = Object.assign(hrtime, { bigint: nanoseconds });
-const realTimeout = globalThis.setTimeout;
-const realWait = timers.setTimeout;
-timers.setTimeout = (...args) => (globalThis.setTimeout === realTimeout ? realWait : promisify(globalThis.setTimeout))(...args);
-
-let hostname = os.hostname();
-os.hostname = () => hostname;
-syncBuiltinESMExports();
-
-/** Above every real process ID, so that code which signals itself cannot reach another process. */
-const FIRST_PID = 5_000_000;
-/** So that a parent has no worker's ID. */
-const FIRST_PARENT_PID = 6_000_000;
-
-/** @param {number} worker */
-function becomeWorker(worker) {
-  hostname = `worker-${worker}`;
-  Object.assign(process.env, { HOSTNAME: hostname, COMPUTERNAME: hostname });
-  // One is read-only, and the other has a native getter.
-  delete process.pid;
-  delete process.ppid;
-  Object.assign(process, { pid: FIRST_PID + worker, ppid: FIRST_PARENT_PID + worker });
-}
 
 /**
  * Adds `process` to the modules whose imports are bound in each load, so that `import { pid }` follows the worker.
@@ -131,7 +88,7 @@ async function start([runtime, source, seemsTyped, isHandler]) {
     Object.assign(globalThis, globals);
     return evaluate();
   };
-  const sha256 = (/** @type {Uint8Array} */ bytes) => nodeCrypto.createHash('sha256').update(bytes).digest();
+  const sha256 = (/** @type {Uint8Array} */ bytes) => createHash('sha256').update(bytes).digest();
   const answer = createRuntime(load, lineOf, sha256, becomeWorker);
   return async (/** @type {string} */ line) => {
     const reply = await answer(line);

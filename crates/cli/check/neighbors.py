@@ -70,11 +70,14 @@ def contents_of(target: Any) -> dict[Any, object]:
     return attributes
 
 
-def set_contents(target: Any, contents: dict[Any, object]) -> None:
-    if isinstance(target, dict | set):
+def set_contents(target: Any, contents: dict[Any, Any]) -> None:
+    if isinstance(target, dict):
         target.clear()
-        target.update(contents if isinstance(target, dict) else contents.values())
-    elif isinstance(target, COLLECTIONS):
+        target.update(contents)
+    elif isinstance(target, set):
+        target.clear()
+        target.update(contents.values())
+    elif isinstance(target, list | deque | bytearray):
         target.clear()
         target.extend(contents.values())
     else:

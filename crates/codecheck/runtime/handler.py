@@ -180,7 +180,7 @@ class Suspension(BaseException):
 
 
 class Guesser:
-    """Answers the calls of an endless outage as earlier ones were answered. The checker keeps only the right guesses."""
+    """Answers an endless outage's calls as earlier ones were answered. The checker keeps only the right guesses."""
 
     def __init__(self) -> None:
         # Each guess, as a call's index and the JSON of its status and value.
@@ -307,7 +307,9 @@ class Replay:
         if op == "sleep":
             self.now += max(CALL_DURATION_MS, call["amount"])
         else:
-            self.now += SLOW_CALL_DURATION_MS if index >= self.request.get("endlessFrom", math.inf) else CALL_DURATION_MS
+            self.now += (
+                SLOW_CALL_DURATION_MS if index >= self.request.get("endlessFrom", math.inf) else CALL_DURATION_MS
+            )
         if status == "timeout":
             raise TimeoutError(f"{op} timed out")
         if status == "refused":
@@ -735,8 +737,17 @@ def platform_of(replay: Replay, real: Function) -> object:
     return platform.uname_result(machine.system, name, machine.release, machine.version, machine.machine)
 
 
-def address_of(replay: Replay, real: Function, name: str) -> object:
-    return f"10.0.0.{replay.worker}" if name == host_name(replay.worker) else real(name)
+def address_of(worker: int) -> str:
+    return f"10.0.0.{worker}"
+
+
+def resolve_name(replay: Replay, real: Function, host: object) -> object:
+    return address_of(replay.worker) if host == host_name(replay.worker) else real(host)
+
+
+def look_up(replay: Replay, real: Function, host: object, *args: object, **kwargs: object) -> object:
+    """No name server knows a worker's name, so its address is looked up instead."""
+    return real(address_of(replay.worker) if host == host_name(replay.worker) else host, *args, **kwargs)
 
 
 def salted_hash(value: object, /) -> int:
@@ -811,7 +822,9 @@ def simulations() -> Iterator[Override]:
     yield simulate(os, "getppid", lambda replay, _: FIRST_PARENT_PID + replay.worker)
     yield simulate(socket, "gethostname", lambda replay, _: host_name(replay.worker))
     yield simulate(socket, "getfqdn", lambda replay, _, name="": name or host_name(replay.worker))
-    yield simulate(socket, "gethostbyname", address_of)
+    yield simulate(socket, "gethostbyname", resolve_name)
+    yield simulate(socket, "gethostbyname_ex", look_up)
+    yield simulate(socket, "getaddrinfo", look_up)
     yield simulate(platform, "uname", platform_of)
     yield simulate(uuid, "getnode", lambda replay, _: replay.worker)
     if hasattr(os, "uname"):

@@ -2,7 +2,6 @@
 
 use super::{Project, sample};
 use serde_json::json;
-use std::fs::read_to_string;
 
 #[test]
 fn a_handler_that_acknowledges_after_its_deadline_loses_the_refund_in_a_folded_run() {
@@ -38,7 +37,7 @@ fn the_bounds_describe_the_run() {
 #[test]
 fn the_clocks_and_timers_of_node_are_simulated() {
     let project = Project::new();
-    let source = read_to_string(sample("ack-order.deadline.js")).unwrap();
+    let source = include_str!("../../../../tests/code/handlers/ack-order.deadline.js");
     for (import, from, to) in [
         ("", "Date.now()", "process.uptime() * 1000"),
         ("", "Date.now()", "process.hrtime()[0] * 1000"),
@@ -55,7 +54,7 @@ fn the_clocks_and_timers_of_node_are_simulated() {
 #[test]
 fn a_process_that_ends_in_that_run_keeps_its_pass() {
     let project = Project::new();
-    let source = read_to_string(sample("ack-order.deadline.py")).unwrap();
+    let source = include_str!("../../../../tests/code/handlers/ack-order.deadline.py");
     let exits = source.replace(
         "    api.broker.ack()",
         "    else:\n        __import__('os')._exit(1)\n    api.broker.ack()",

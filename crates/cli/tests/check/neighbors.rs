@@ -1,4 +1,4 @@
-//! A handler's other files: Python's start anew in each worker, and a report names those that Node.js cannot reload.
+//! A handler's other files: each Python worker has its own, and a report names those that Node.js cannot reload.
 
 use super::Project;
 use serde_json::{Value, json};
@@ -91,6 +91,7 @@ fn a_file_is_reloaded_however_it_is_imported() {
 }
 
 #[test]
+#[expect(clippy::disallowed_methods, reason = "the checked code counts its imports in files")]
 fn a_correct_handler_passes_with_few_reloads_and_none_of_an_installed_package() {
     let project = Project::new();
     let counted = |name: &str| format!("with open('{name}.log', 'a') as log: log.write('.')\n");

@@ -107,7 +107,7 @@ fn a_connection_knows_one_statement_under_each_name() {
     let (project, file) = (Project::new(), sample("inbox-sql.statement-name.js"));
     let advice = "Give each statement its own name";
     project.check(&[&file]).assert_prints(2, &[advice, "'credit' was used for a different statement"]);
-    let source = std::fs::read_to_string(file).unwrap();
+    let source = include_str!("../../../../tests/code/handlers/inbox-sql.statement-name.js");
     let check = |source: &str| project.write("a.js", source).check(&["a.js"]);
     check(&source.replace("throw e;", "")).assert_prints(2, &[advice, "a.js:4"]);
 

@@ -30,6 +30,7 @@ fn a_key_with_the_process_id_or_the_host_name_duplicates_the_refund() {
         "socket.gethostname()",
         "socket.getfqdn()",
         "socket.gethostbyname(socket.gethostname())",
+        "socket.getaddrinfo(socket.gethostname(), None)[0][4]",
         "platform.node()",
         "platform.uname().node",
         "os.uname()[1] if hasattr(os, 'uname') else getpid()",

@@ -206,7 +206,7 @@ impl HandlerCheck {
             Progress::Replay(node) => self.requested = vec![node],
             Progress::Continuing => {}
             Progress::Failed(run) => {
-                self.report = Some(HandlerReport::Failed { counterexamples: vec![*run] })
+                self.report = Some(HandlerReport::Failed { counterexamples: vec![*run] });
             }
             Progress::Finished => self.report = self.pass.take(),
         }

@@ -10,6 +10,8 @@ export type HandlerBounds = {
   situation?: HandlerSituation;
   /** The calls of each delivery that an outage affects. */
   outage_calls: number;
+  /** The calls of each delivery in the run whose outage does not end. */
+  endless_outage_calls: number;
   /** The kinds of fault that were injected. */
   faults: Array<HandlerFault>;
   /** Concurrent workers. Each is a separate process that handles one message at a time. */
@@ -191,6 +193,14 @@ export type HandlerProgress = {
   states: number;
 };
 
+/** Calls that a handler makes again and again. Their arguments and results can differ, as a growing delay does. */
+export type HandlerRepeat = {
+  /** The steps of one attempt. */
+  steps: number;
+  /** The number of attempts, with the one that is shown. */
+  times: number;
+};
+
 /** The result of a finished check. */
 export type HandlerReport =
   | {
@@ -247,6 +257,8 @@ export type HandlerStep = {
   refused?: string;
   /** Whether this is an SQL write whose transaction ended without a commit. */
   rolled_back?: boolean;
+  /** Present if this step ends the first of several like attempts. The run leaves out the others. */
+  repeated?: HandlerRepeat;
 };
 
 /** An exception that a handler throws on purpose. */
@@ -258,7 +270,7 @@ export type HandlerThrow = {
 };
 
 /** Messages or conditions that expose mistakes which the main scopes cannot. */
-export type HandlerVariant = 'same_fields' | 'similar_ids' | 'quick_redelivery' | 'outage' | 'lookup_outage';
+export type HandlerVariant = 'same_fields' | 'similar_ids' | 'quick_redelivery' | 'outage' | 'lookup_outage' | 'endless_outage';
 
 /** One exhaustive search of a variant. */
 export type HandlerVariantScope = {

@@ -13,6 +13,7 @@ use std::time::Duration;
 
 const PYTHON_ADAPTER: &str = include_str!("../../../check/adapter.py");
 const PYTHON_NEIGHBORS: &str = include_str!("../../../check/neighbors.py");
+const JAVASCRIPT_BUILT_INS: &str = include_str!("../../../check/built-ins.js");
 const JAVASCRIPT_ADAPTER: &str = include_str!("../../../check/adapter.js");
 
 /// Runs the next argument without the working directory in `sys.path`, where a file could shadow the adapter's imports.
@@ -95,7 +96,7 @@ impl Program {
                 owned(&["-B", "-u", "-Xutf8", "-c", PYTHON_BOOTSTRAP, PYTHON_ADAPTER, path, &seconds, "-"]),
             )
         } else {
-            let module = [JAVASCRIPT_LOADER, JAVASCRIPT_ADAPTER].concat();
+            let module = [JAVASCRIPT_LOADER, JAVASCRIPT_BUILT_INS, JAVASCRIPT_ADAPTER].concat();
             (&["node"], owned(&["--input-type=module", "--eval", &module, "--", path]))
         };
         file.bytes = context.read(Some(path), MAX_SOURCE_BYTES, 0)?.bytes;
