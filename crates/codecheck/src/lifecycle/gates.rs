@@ -116,9 +116,7 @@ impl Gates {
                 self.preempted.insert((due, given));
                 return;
             }
-            (Some(Some(due)), _) if is_held(actual) || reason_of(actual).is_some() => {
-                (due, GateStatus::WrongResult)
-            }
+            (Some(Some(due)), _) if is_refusal(actual) => (due, GateStatus::WrongResult),
             (Some(Some(due)), _) => (due, GateStatus::LetsThrough),
         };
         self.results[gate].status = self.results[gate].status.max(status);
@@ -132,6 +130,10 @@ impl Gates {
         }
         results
     }
+}
+
+pub(super) fn is_refusal(outcome: &Outcome) -> bool {
+    is_held(outcome) || reason_of(outcome).is_some()
 }
 
 fn is_held(outcome: &Outcome) -> bool {

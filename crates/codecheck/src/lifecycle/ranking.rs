@@ -1,7 +1,7 @@
 //! The order in which failing runs are shown.
 
+use super::gates::is_refusal;
 use super::report::{Counterexample, Outcome};
-use lifecycle::StateName::{self, Redriven, Succeeded};
 
 /// The lowest rank comes first: the shortest run, and of equally short ones, one that lets a message through.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -12,6 +12,7 @@ pub struct Rank {
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Harm {
+    /// The course holds the message, and the code does not.
     LetsThrough,
     Other,
 }
@@ -19,9 +20,7 @@ enum Harm {
 impl Rank {
     /// The rank of a run whose last call has these outcomes.
     pub(super) fn new(steps: usize, expected: &Outcome, actual: &Outcome) -> Self {
-        let gets_through =
-            |it: &Outcome| matches!(StateName::from_code(&it.record.state), Some(Redriven | Succeeded));
-        let lets_through = gets_through(actual) && !gets_through(expected);
+        let lets_through = is_refusal(expected) && !is_refusal(actual);
         Rank { steps, harm: if lets_through { Harm::LetsThrough } else { Harm::Other } }
     }
 

@@ -1,6 +1,6 @@
 // The result of a check in one or two sentences, beside the editor.
 import misuses from '../../../../crates/report/src/check/misuse.json' with { type: 'json' };
-import type { CodeInvariantResult, CodeReport } from '../../core/types/code.ts';
+import type { CodeInvariantResult, CodeOutcome, CodeReport } from '../../core/types/code.ts';
 import type { HandlerCounterexample, HandlerProblem, HandlerReport, SqlAdvice } from '../../core/types/code-handler.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { type Changes, describeChanges } from './changes.ts';
@@ -22,10 +22,11 @@ export interface Verdict {
 
 export const isLifecycleReport = (report: CodeReport | HandlerReport): report is CodeReport => 'invariants' in report;
 
+const isHeld = ({ record, answer }: CodeOutcome): boolean => record.state === 'HELD' || answer?.startsWith('HELD:') === true;
+
 function letsThrough({ counterexample }: CodeInvariantResult): boolean {
   const last = counterexample?.steps.at(-1);
-  const getsThrough = (state: string | undefined) => state === 'REDRIVEN' || state === 'SUCCEEDED';
-  return getsThrough(last?.actual?.record.state) && !getsThrough(last?.expected.record.state);
+  return last?.actual ? isHeld(last.expected) && !isHeld(last.actual) : false;
 }
 
 const lengthOf = ({ counterexample }: CodeInvariantResult): number => counterexample?.steps.length ?? 0;
