@@ -77,6 +77,11 @@ impl LifecycleCodeCheck {
         to_js(&self.0.report())
     }
 
+    /// The codes of the broken invariants, in the order in which they are shown.
+    pub fn broken_invariants(&self) -> Vec<String> {
+        internal::broken_invariants(&self.0.report()).iter().map(|(it, _)| it.code().to_owned()).collect()
+    }
+
     /// The next request line about a Python file's `unittest` cases, or undefined when there is none.
     #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot pass a slice of strings")]
     pub fn unit_test_request(&self, replies: Vec<String>) -> Option<String> {

@@ -20,7 +20,7 @@ pub mod internal {
     pub use crate::handler::advice::SqlAdvice;
     pub use crate::handler::connections::Connections;
     pub use crate::handler::search::{finish_without_replies, sql_advice, unchecked_files};
-    pub use crate::lifecycle::ranking::Rank;
+    pub use crate::lifecycle::ranking::broken_invariants;
     pub use crate::lifecycle::unit_tests::{PYTHON_UNIT_TESTS, add_unit_tests, unit_test_request};
     pub use crate::pasted::{has_code_fence, unwrapped_source};
     pub use crate::recognize::other_language;

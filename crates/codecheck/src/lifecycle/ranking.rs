@@ -1,11 +1,19 @@
 //! The order in which failing runs are shown.
 
 use super::gates::is_refusal;
-use super::report::{Counterexample, Outcome};
+use super::report::{Counterexample, Invariant, Outcome, Report};
+
+/// The invariants that a run breaks, each with that run, in the order in which they are shown.
+pub fn broken_invariants(report: &Report) -> Vec<(Invariant, &Counterexample)> {
+    let mut broken: Vec<_> =
+        report.invariants.iter().filter_map(|it| Some((it.invariant, it.counterexample.as_ref()?))).collect();
+    broken.sort_by_key(|(_, run)| Rank::of(run));
+    broken
+}
 
 /// The lowest rank comes first: the shortest run, and of equally short ones, one that lets a message through.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub struct Rank {
+pub(super) struct Rank {
     steps: usize,
     harm: Harm,
 }
@@ -29,7 +37,7 @@ impl Rank {
     }
 
     /// The rank of a report's run.
-    pub fn of(run: &Counterexample) -> Self {
+    pub(super) fn of(run: &Counterexample) -> Self {
         let steps = run.steps.len();
         let last = run.steps.last().and_then(|step| Some((&step.expected, step.actual.as_ref()?)));
         last.map_or(Rank { steps, harm: Harm::Other }, |(expected, actual)| {

@@ -1,6 +1,6 @@
 //! The result of a lifecycle check. Text that came from the checked program is untrusted.
 
-use super::ranking::Rank;
+use super::ranking::broken_invariants;
 use serde::Serialize;
 
 /// The result of a check.
@@ -33,8 +33,7 @@ pub struct Report {
 impl Report {
     /// The shortest run that breaks an invariant, or else the shortest that differs from the course.
     pub fn shortest(&self) -> Option<&Counterexample> {
-        let runs = self.invariants.iter().filter_map(|result| result.counterexample.as_ref());
-        runs.min_by_key(|run| Rank::of(run)).or(self.difference.as_ref())
+        broken_invariants(self).first().map(|&(_, run)| run).or(self.difference.as_ref())
     }
 }
 

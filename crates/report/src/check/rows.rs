@@ -4,7 +4,7 @@ use super::file::{FileDocument, FileResult};
 use super::handler::{HandlerText, code};
 use super::{JSON_VERSION, SHARED};
 use crate::{Catalog, Color, CsvWriter, Format, Options, Table, printable, write_json};
-use codecheck::internal::Rank;
+use codecheck::internal::broken_invariants;
 use codecheck::lifecycle::Verdict;
 use serde::Serialize;
 use std::io::{self, Write};
@@ -69,10 +69,7 @@ struct Reason {
 
 impl Reason {
     fn of(result: &FileResult, options: Options) -> Self {
-        let invariants = result.lifecycle.iter().flat_map(|report| &report.invariants);
-        let broken = invariants
-            .filter_map(|it| Some((Rank::of(it.counterexample.as_ref()?), it.invariant.code())))
-            .min_by_key(|(rank, _)| *rank);
+        let broken = result.lifecycle.iter().flat_map(broken_invariants).map(|(it, _)| it.code()).next();
         let difference = result
             .lifecycle
             .as_ref()
@@ -92,7 +89,7 @@ impl Reason {
                     line: run.line,
                 };
             }
-            (Verdict::BreaksInvariant, _, Some((_, code)), _) => {
+            (Verdict::BreaksInvariant, _, Some(code), _) => {
                 (code.to_owned(), SHARED.format(options.language, &format!("invariants.{code}"), &[]))
             }
             (Verdict::Differs, .., Some(it)) => (

@@ -3,7 +3,7 @@
 use super::handler::HandlerText;
 use super::{MESSAGES, SHARED, Subject, Syntax};
 use crate::{Color, Excerpt, Options, Table, printable};
-use codecheck::internal::Rank;
+use codecheck::internal::broken_invariants;
 use codecheck::lifecycle::{CheckError, Counterexample, Report, Status, Step, UnitTests, Verdict};
 use std::fmt::Display;
 
@@ -44,12 +44,9 @@ impl Text<'_> {
     }
 
     fn invariants(&mut self, report: &Report) {
-        let mut broken: Vec<_> = (report.invariants.iter())
-            .filter_map(|it| {
-                Some((self.shared("invariants", it.invariant.code()), it.counterexample.as_ref()?))
-            })
+        let broken: Vec<_> = (broken_invariants(report).into_iter())
+            .map(|(invariant, run)| (self.shared("invariants", invariant.code()), run))
             .collect();
-        broken.sort_by_key(|(_, run)| Rank::of(run));
         let [(invariant, run), others @ ..] = &broken[..] else { return };
         self.paragraphs
             .push(self.options.paint(Color::Red, &self.message("breaks", &[("invariant", invariant)])));

@@ -2,13 +2,13 @@
 import workerUrl from 'core:labs/code/code-worker';
 import runner from 'virtual:sandbox-runner';
 import { Remote } from '../../core/remote.ts';
-import type { CodeProgress, CodeReport } from '../../core/types/code.ts';
+import type { CodeProgress } from '../../core/types/code.ts';
 import type { HandlerProgress, HandlerReport } from '../../core/types/code-handler.ts';
-import type { CheckRequest, CodeWorker, Outcome, ProgressMessage, Task } from './code-worker.ts';
+import type { CheckRequest, CodeWorker, LifecycleReport, Outcome, ProgressMessage, Task } from './code-worker.ts';
 import { openFrame } from './sandbox/frame.ts';
 import type { CodeLanguage } from './sandbox/messages.ts';
 
-export type { CodeLanguage, Outcome };
+export type { CodeLanguage, LifecycleReport, Outcome };
 
 export interface CheckOptions {
   /** JavaScript by default. Python needs {@link CodeClient.loadPython} first. */
@@ -71,7 +71,11 @@ export class CodeClient extends Remote<CodeWorker, ProgressMessage> {
     return status;
   }
 
-  checkLifecycle(source: string, onProgress: (progress: CodeProgress) => void, options: CheckOptions = {}): Promise<Outcome<CodeReport>> {
+  checkLifecycle(
+    source: string,
+    onProgress: (progress: CodeProgress) => void,
+    options: CheckOptions = {},
+  ): Promise<Outcome<LifecycleReport>> {
     return this.#check({ runtime: 'lifecycle' }, source, onProgress, options);
   }
 

@@ -2,6 +2,7 @@
 import wasm from 'core:code';
 import init, * as core from 'bindings/code.js';
 import { pause } from '../../core/pause.ts';
+import type { CodeInvariant, CodeReport } from '../../core/types/code.ts';
 import type { SqlAdvice } from '../../core/types/code-handler.ts';
 import { expose } from '../../core/worker-replies.ts';
 import { SandboxConnection } from './sandbox/connection.ts';
@@ -30,6 +31,9 @@ export interface CheckRequest {
 type SandboxedCheck = CheckRequest & { sandbox: Sandbox | 'python' };
 
 export type ProgressMessage = { run: number; progress: unknown } | { loaded: number; total: number };
+
+/** `broken` is in the core's order, which starts with the run to show first. */
+export type LifecycleReport = CodeReport & { broken: CodeInvariant[] };
 
 export type Outcome<Report> =
   { kind: 'report'; report: Report; advice?: SqlAdvice | null } | { kind: 'failure'; failure: SandboxFailure } | { kind: 'cancelled' };
@@ -91,7 +95,7 @@ async function connect({ task, source, sandbox }: SandboxedCheck, signal: AbortS
 }
 
 /** A case that stops the sandbox has no reply, which the report shows. */
-async function reportWithUnitTests(check: core.LifecycleCodeCheck, sandbox: SandboxConnection): Promise<unknown> {
+async function reportWithUnitTests(check: core.LifecycleCodeCheck, sandbox: SandboxConnection): Promise<CodeReport> {
   const replies: string[] = [];
   try {
     for (let request = check.unit_test_request(replies); request; request = check.unit_test_request(replies))
@@ -127,7 +131,8 @@ async function search(request: SandboxedCheck, signal: AbortSignal): Promise<Out
       progressDue = performance.now() + PROGRESS_INTERVAL_MS;
     }
     if (check instanceof core.HandlerCodeCheck) return { kind: 'report', report: check.report(), advice: check.advice() };
-    return { kind: 'report', report: request.sandbox === 'python' ? await reportWithUnitTests(check, sandbox) : check.report() };
+    const report: CodeReport = request.sandbox === 'python' ? await reportWithUnitTests(check, sandbox) : check.report();
+    return { kind: 'report', report: { ...report, broken: check.broken_invariants() } };
   } finally {
     check.free();
   }

@@ -1,26 +1,26 @@
 // The result of the state machine check: one failing run, each invariant's status, and any difference from the course.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { CodeCounterexample, CodeInvariantResult, CodeReport } from '../../core/types/code.ts';
+import type { CodeCounterexample, CodeInvariantResult } from '../../core/types/code.ts';
 import { fold } from '../../ui/fold.ts';
 import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { Changes } from './changes.ts';
+import type { LifecycleReport } from './code-client.ts';
 import { editingWords } from './editing/words.en.ts';
 import { gateProgress } from './gate-progress.ts';
 import type { ResultContext } from './result-context.ts';
 import './run-player.ts';
 import { unitTestList } from './unit-test-list.ts';
-import { brokenInvariants } from './verdict.ts';
 
 const MARKS = { holds: '✓', broken: '×', undecided: '?' };
 
 export function lifecycleResult(
-  report: CodeReport,
+  report: LifecycleReport,
   { language, codeLanguage, words, selected, select, labAddress, isInView }: ResultContext,
   changes: Changes | undefined,
 ): TemplateResult {
   const { messages, lifecycle } = words;
   const { invariants, difference, error, verdict, bounds, progress } = report;
-  const broken = brokenInvariants(report);
+  const broken = report.broken.flatMap((name) => invariants.filter(({ invariant }) => invariant === name));
   const findings = [
     ...broken.map(({ invariant, counterexample }) => ({ title: lifecycle.broken(messages.invariants[invariant]), run: counterexample })),
     { title: words.runToError, run: error?.run },

@@ -1,14 +1,13 @@
 // The result of a check in one or two sentences, beside the editor.
 import misuses from '../../../../crates/report/src/check/misuse.json' with { type: 'json' };
-import type { CodeInvariantResult, CodeOutcome, CodeReport } from '../../core/types/code.ts';
 import type { HandlerCounterexample, HandlerProblem, HandlerReport, SqlAdvice } from '../../core/types/code-handler.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { type Changes, describeChanges } from './changes.ts';
-import type { Outcome } from './code-client.ts';
+import type { LifecycleReport, Outcome } from './code-client.ts';
 import { describeFailure } from './sandbox/texts.ts';
 import { type CodeWords, codeWords } from './words.en.ts';
 
-export type CheckOutcome = Outcome<CodeReport | HandlerReport>;
+export type CheckOutcome = Outcome<LifecycleReport | HandlerReport>;
 
 export interface Verdict {
   kind: 'idle' | 'running' | 'cancelled' | 'passed' | 'failed' | 'could_not_check';
@@ -20,22 +19,7 @@ export interface Verdict {
   note?: string | undefined;
 }
 
-export const isLifecycleReport = (report: CodeReport | HandlerReport): report is CodeReport => 'invariants' in report;
-
-const isHeld = ({ record, answer }: CodeOutcome): boolean => record.state === 'HELD' || answer?.startsWith('HELD:') === true;
-
-function letsThrough({ counterexample }: CodeInvariantResult): boolean {
-  const last = counterexample?.steps.at(-1);
-  return last?.actual ? isHeld(last.expected) && !isHeld(last.actual) : false;
-}
-
-const lengthOf = ({ counterexample }: CodeInvariantResult): number => counterexample?.steps.length ?? 0;
-
-/** The broken invariants, in the order of `ranking.rs`: the shortest run first, and then one that lets a message through. */
-export const brokenInvariants = ({ invariants }: CodeReport): CodeInvariantResult[] =>
-  invariants
-    .filter(({ status }) => status === 'broken')
-    .sort((a, b) => lengthOf(a) - lengthOf(b) || Number(letsThrough(b)) - Number(letsThrough(a)));
+export const isLifecycleReport = (report: LifecycleReport | HandlerReport): report is LifecycleReport => 'invariants' in report;
 
 const couldNotCheck = (words: CodeWords, sentence: string, line?: number | null, message?: string): Verdict => ({
   kind: 'could_not_check',
@@ -44,7 +28,7 @@ const couldNotCheck = (words: CodeWords, sentence: string, line?: number | null,
   line: line ?? undefined,
 });
 
-function ofLifecycle(report: CodeReport, words: CodeWords, changes: Changes | undefined): Verdict {
+function ofLifecycle(report: LifecycleReport, words: CodeWords, changes: Changes | undefined): Verdict {
   const { error, invariants } = report;
   const { verdict, messages } = words;
   const changed = changes && describeChanges(changes, words);
@@ -55,7 +39,7 @@ function ofLifecycle(report: CodeReport, words: CodeWords, changes: Changes | un
       return {
         kind: 'failed',
         title: messages.verdicts.breaks_invariant,
-        detail: `${verdict.broken(brokenInvariants(report).length, invariants.length)} ${changed || verdict.seeResult}`,
+        detail: `${verdict.broken(report.broken.length, invariants.length)} ${changed || verdict.seeResult}`,
       };
     case 'differs':
       return {

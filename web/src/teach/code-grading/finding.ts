@@ -1,7 +1,7 @@
 // One file's verdict, with its reason in a few words. They go into a CSV file, so the code lab's words lose their joiners.
-import type { CodeReport } from '../../core/types/code.ts';
+import type { LifecycleReport } from '../../labs/code/code-client.ts';
 import type { TaskName } from '../../labs/code/tasks.ts';
-import { brokenInvariants, type CheckOutcome, isLifecycleReport, verdictOf } from '../../labs/code/verdict.ts';
+import { type CheckOutcome, isLifecycleReport, verdictOf } from '../../labs/code/verdict.ts';
 import { codeWords } from '../../labs/code/words.en.ts';
 import { withoutJoiners } from '../../ui/text/joiners.ts';
 import type { Language } from '../../ui/text/language.ts';
@@ -16,12 +16,12 @@ export interface Finding {
 
 export const taskTitle = (task: TaskName, language: Language): string => withoutJoiners(codeWords[language].tasks[task].title);
 
-function lifecycleFailure(report: CodeReport, language: Language): string | undefined {
+function lifecycleFailure(report: LifecycleReport, language: Language): string | undefined {
   const { reasons, andMore } = gradingWords[language];
   const { messages, lifecycle } = codeWords[language];
-  const [first, ...others] = brokenInvariants(report);
+  const [first, ...others] = report.broken;
   if (first) {
-    const reason = reasons.broken(withoutJoiners(messages.invariants[first.invariant]));
+    const reason = reasons.broken(withoutJoiners(messages.invariants[first]));
     return others.length > 0 ? andMore(reason, others.length) : reason;
   }
   const [difference] = report.difference?.steps.at(-1)?.differences ?? [];
