@@ -157,7 +157,7 @@ test('the full drill asks whether the work is still wanted, until the database i
   await expect(page.getByRole('dialog')).not.toContainText(words.redrive.stillWanted);
 });
 
-base('looking everything up passes, and the debrief advises against it only if the reference was quicker', async () => {
+base('looking everything up passes all 21 variants, and the debrief advises against it exactly if the reference was quicker', async () => {
   const advised = new Set<boolean>();
   for (const seed of [8183, ...Array.from({ length: 20 }, (_, index) => index + 1)]) {
     const variant = `expired-keys-${seed}`;
@@ -175,10 +175,11 @@ base('looking everything up passes, and the debrief advises against it only if t
     const names = types.filter((_, index) => valid.some(({ kind }) => kind === index));
     const { screen } = run.screen({});
     const reference = screen.debrief?.comparisons.find(({ strategy }) => strategy === 'reference')?.score;
+    expect(screen.debrief?.is_passed, variant).toBe(true);
+    const wasReferenceQuicker = (reference?.elapsed ?? Infinity) < (screen.debrief?.score.elapsed ?? 0);
     const advice = extraLookups(screen, debriefWords);
     advised.add(advice !== undefined);
-    if (advice) expect(advice).toBe(debriefWords.extraLookups(undecided, needed, names));
-    if (advice) expect(reference?.elapsed, variant).toBeLessThan(screen.debrief?.score.elapsed ?? 0);
+    expect(advice, variant).toBe(wasReferenceQuicker ? debriefWords.extraLookups(undecided, needed, names) : undefined);
     if (seed === 8183) expect(advice).toBeUndefined();
     expect(extraLookups((await openRun(await referenceLink(variant))).screen({}).screen, debriefWords)).toBeUndefined();
   }
