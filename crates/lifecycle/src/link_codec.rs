@@ -71,8 +71,6 @@ use std::num::NonZeroU8;
 /// assert_eq!(text, "1.lifecycle.c~n11~d.2");
 /// assert_eq!(Link::read(&text), Ok(link));
 /// ```
-///
-/// Upgrading from release `3fad54b`: end a struct literal with `..Link::to(Vec::new())`, which sets `version` and `start`.
 pub type Link = machine::Link<Lifecycle>;
 
 impl Linked for Lifecycle {
