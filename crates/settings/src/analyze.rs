@@ -1,7 +1,7 @@
 //! The entry point: decodes the inputs, passes them to their readers, and checks every queue.
 
 use crate::autofix::check_and_verify;
-use crate::aws::HandlerIndex;
+use crate::aws::{HandlerIndex, SharedDlqs};
 use crate::checker::Checker;
 use crate::error::SyntaxError;
 use crate::filter::Samples;
@@ -10,7 +10,7 @@ use crate::order::Searches;
 use crate::pattern::{RegexEngine, builtin_engine};
 use crate::program;
 use crate::readers::{
-    Context, Reader, Scope, detect, is_application, missing_includes, unused_variable_files,
+    Context, Reader, Scope, detect, find_shared_dlqs, is_application, missing_includes, unused_variable_files,
 };
 use crate::relevance::{FileType, mentions_job_options, names_queue_system};
 use crate::snapshot::Snapshot;
@@ -103,6 +103,8 @@ pub(crate) struct Engine<'a> {
     searches: Searches,
     /// The Lambda handlers of all inputs. A handler's code is in a different unit from the template that deploys it.
     handlers: HandlerIndex,
+    /// The DLQs that any Terraform module takes from elsewhere.
+    shared_dlqs: SharedDlqs,
     /// The files of other units that may start Sidekiq.
     sidekiq_deployments: Sources,
     layout: Layout,
@@ -136,6 +138,7 @@ impl<'a> Engine<'a> {
             regex,
             searches: Searches::default(),
             handlers: HandlerIndex::default(),
+            shared_dlqs: SharedDlqs::default(),
             sidekiq_deployments: Sources::default(),
             layout: Layout::default(),
             samples: Samples::default(),
@@ -160,6 +163,16 @@ impl<'a> Engine<'a> {
         let deployed = groups[..2].concat();
         self.handlers = HandlerIndex::find(&deployed);
         self.sidekiq_deployments = units::sidekiq_deployments(&deployed);
+        let context = Context {
+            sources: &Sources::default(),
+            answers: &self.answers,
+            handlers: &self.handlers,
+            shared_dlqs: &SharedDlqs::default(),
+            sidekiq_deployments: &self.sidekiq_deployments,
+            bounds: self.bounds,
+            regex: self.regex,
+        };
+        self.shared_dlqs = find_shared_dlqs(&deployed, context);
         groups.into_iter().flat_map(|it| units::partition(it.into_iter())).collect()
     }
 
@@ -173,6 +186,7 @@ impl<'a> Engine<'a> {
             sources: &sources,
             answers: &self.answers,
             handlers: &self.handlers,
+            shared_dlqs: &self.shared_dlqs,
             sidekiq_deployments: &self.sidekiq_deployments,
             bounds: self.bounds,
             regex: self.regex,

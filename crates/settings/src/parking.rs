@@ -16,6 +16,14 @@ const HOLDS_FAILURES: Assumption = Assumption::new(
     },
 );
 
+const ANSWERED: Assumption = Assumption::new(
+    "holds_failures",
+    Text {
+        en: "You answered that this queue only collects failures, so it needs no DLQ of its own.",
+        th: "คุณตอบว่าคิวนี้ใช้เก็บเฉพาะข้อความที่ล้มเหลว จึงไม่จำเป็นต้องมี DLQ ของตัวเอง",
+    },
+);
+
 const FAILURE_WORDS: &str = "error errors failure failures failed poison parking parked parkinglot quarantine quarantined undeliverable unprocessable";
 
 /// Words that say nothing about what a queue is for.
@@ -46,7 +54,7 @@ fn words(name: &str) -> Vec<String> {
     spaced.split_whitespace().filter(|word| !is_in(FILLERS, word)).map(str::to_owned).collect()
 }
 
-/// What a name that speaks of failures says about its queue.
+/// What a queue is for, if something suggests that it holds failures.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
     /// `TerminalErrorsQueue`, `failed-orders` and `error-events` hold failures.
@@ -71,8 +79,9 @@ pub(crate) fn purpose(name: &str) -> Option<Purpose> {
 pub(crate) fn review(model: &mut QueueModel, purpose: Purpose, answers: &Answers) {
     match answers.truth(QUESTION).or((purpose == Purpose::Failures).then_some(true)) {
         Some(true) => {
+            let reason = if purpose == Purpose::Failures { HOLDS_FAILURES } else { ANSWERED };
             for rule in [&no_letters::RULE, &poison_blocks::RULE] {
-                model.note(rule, HOLDS_FAILURES);
+                model.note(rule, reason.clone());
             }
         }
         Some(false) => {}

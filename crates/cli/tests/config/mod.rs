@@ -3,6 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "it runs the program on files")]
 
 mod answers;
+mod assumptions;
 mod ci;
 mod deliveries;
 mod findings;

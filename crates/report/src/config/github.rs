@@ -16,7 +16,7 @@ pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Writ
             Severity::Warning => "warning",
             _ => "notice",
         };
-        let (rule, text) = (diagnostic.rule, DiagnosticText::new(diagnostic, language));
+        let (rule, text) = (diagnostic.rule, DiagnosticText::with_flags(diagnostic, language));
         let title = property(&format!("{} ({})", localize(rule.title, language), rule.id));
         // The job's log shows only the message, so it repeats the position.
         let (position, name) = (messages::position(&diagnostic.location), finding.subject(options));

@@ -49,6 +49,22 @@ impl DiagnosticText {
         }
     }
 
+    /// Like [`DiagnosticText::new`], for a terminal or a CI job. An assumed time names the flag that sets it.
+    pub(super) fn with_flags(diagnostic: &Diagnostic, language: Language) -> Self {
+        let mut text = DiagnosticText::new(diagnostic, language);
+        for (note, assumption) in text.notes.iter_mut().zip(&diagnostic.assumptions) {
+            let flag = match assumption.id {
+                "outage" => "--unread",
+                "dlq_review" => "--look",
+                "throttling" => "--busy",
+                _ => continue,
+            };
+            note.push(' ');
+            note.push_str(&MESSAGES.format(language, "assumption_flag", &[("flag", &flag)]));
+        }
+        text
+    }
+
     /// The message followed by its assumptions.
     pub(super) fn statement(&self) -> String {
         self.notes.iter().fold(self.message.clone(), |text, note| text + " " + note)

@@ -33,7 +33,7 @@ fn descriptor(rule: &Rule, documentation: Option<&str>, language: Language) -> V
 }
 
 fn result(queue: &QueueReport, diagnostic: &Diagnostic, language: Language) -> Value {
-    let (text, location) = (DiagnosticText::new(diagnostic, language), &diagnostic.location);
+    let (text, location) = (DiagnosticText::with_flags(diagnostic, language), &diagnostic.location);
     let name = sarif::escape(&queue.name);
     let mut result = json!({
         "ruleId": diagnostic.rule,

@@ -97,7 +97,7 @@ fn note_lines(notes: &[Finding], options: Options) -> Vec<String> {
     let line = |finding: &Finding| {
         let note = finding.diagnostic;
         let label = options.paint(Color::Dim, &format!("note[{}]", note.rule.id));
-        let DiagnosticText { message, notes, .. } = DiagnosticText::new(note, options.language);
+        let DiagnosticText { message, notes, .. } = DiagnosticText::with_flags(note, options.language);
         let (position, name) = (messages::position(&note.location), finding.subject(options));
         let assumptions =
             (!notes.is_empty()).then(|| options.paint(Color::Dim, &format!("\n  {}", notes.join(" "))));
@@ -119,7 +119,7 @@ fn note_lines(notes: &[Finding], options: Options) -> Vec<String> {
 
 fn render(finding: &Finding, options: Options) -> String {
     let diagnostic = finding.diagnostic;
-    let text = DiagnosticText::new(diagnostic, options.language);
+    let text = DiagnosticText::with_flags(diagnostic, options.language);
     let label = |key| MESSAGES.get(options.language, key);
     let level = match diagnostic.severity {
         Severity::Error => Level::ERROR,

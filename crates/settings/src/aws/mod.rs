@@ -10,6 +10,7 @@ mod inputs;
 mod limits;
 mod patches;
 mod pushed;
+mod shared_dlqs;
 mod spare;
 pub(crate) mod spelling;
 mod template;
@@ -21,13 +22,14 @@ pub(crate) use handlers::{Handler, HandlerIndex, may_be_handler};
 pub(crate) use inputs::{Inputs, MAX_INPUTS, is_setting};
 pub(crate) use limits::Limit;
 pub(crate) use pushed::PERMISSION as DLQ_PERMISSION;
+pub(crate) use shared_dlqs::SharedDlqs;
 pub(crate) use values::{is_stream, partial, redrive, sources};
 
 use crate::Text;
 use crate::edit::Group;
 use crate::fact::Fact;
 use crate::model::QueueModel;
-use crate::parking;
+use crate::parking::{self, Purpose};
 use crate::readers::Context;
 use crate::source::Span;
 use crate::tree::Node;
@@ -55,6 +57,8 @@ pub(crate) struct Stack {
     pub(crate) mappings: Vec<Mapping>,
     /// References to the DLQs of functions, topics and rules.
     pub(crate) letterboxes: Vec<String>,
+    /// The names of the queues whose output another module may use as its DLQ.
+    pub(crate) exported_dlqs: BTreeSet<String>,
     /// References to functions that are invoked asynchronously.
     pub(crate) calls: Vec<String>,
     /// Pairs of a function alias or version, and the function that it refers to.
@@ -214,6 +218,14 @@ impl Stack {
         self.managed_keys.extend(key.filter(is_managed).map(|key| (queue.to_owned(), key.span)));
     }
 
+    /// Whether a queue that nothing here uses as a DLQ may still hold failures, by its name or by its use in another module.
+    fn purpose(&self, queue: &Queue, shared_dlqs: &SharedDlqs) -> Option<Purpose> {
+        let by_name = queue.own_name.iter().chain([&queue.name]).find_map(|it| parking::purpose(it));
+        let has_shared_name = queue.own_name.as_deref().is_some_and(|it| shared_dlqs.may_include(it));
+        let may_be_shared = has_shared_name || self.exported_dlqs.contains(&queue.name);
+        by_name.or(may_be_shared.then_some(Purpose::Unknown))
+    }
+
     /// One model per event source mapping, then per queue without a consumer, then per asynchronously invoked function. A DLQ
     /// with no consumer or redrive policy is covered by its source queue's model, if there is one.
     pub(crate) fn models(&self, context: &Context) -> Vec<QueueModel> {
@@ -250,7 +262,7 @@ impl Stack {
             let case = case(Some(queue), None, None);
             if !index.is_letterbox(queue) || matches!(queue.redrive, Redrive::To { .. }) {
                 let mut model = case.model();
-                let purpose = queue.own_name.iter().chain([&queue.name]).find_map(|it| parking::purpose(it));
+                let purpose = self.purpose(queue, context.shared_dlqs);
                 if let Some(purpose) = purpose.filter(|_| queue.redrive == Redrive::None) {
                     parking::review(&mut model, purpose, answers);
                 }

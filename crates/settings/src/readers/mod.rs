@@ -46,7 +46,7 @@ mod job_severity;
 pub(crate) use detect::detect;
 pub(crate) use serverless::{is_included, missing_includes};
 pub(crate) use sidekiq_processes::Processes as SidekiqProcesses;
-pub(crate) use terraform::unused_variable_files;
+pub(crate) use terraform::{find_shared_dlqs, unused_variable_files};
 
 use crate::model::QueueModel;
 use crate::program::{self, Language};
@@ -77,6 +77,7 @@ pub(crate) struct Context<'a> {
     pub(crate) sources: &'a Sources,
     pub(crate) answers: &'a Answers,
     pub(crate) handlers: &'a crate::aws::HandlerIndex,
+    pub(crate) shared_dlqs: &'a crate::aws::SharedDlqs,
     pub(crate) sidekiq_deployments: &'a Sources,
     pub(crate) bounds: Bounds,
     pub(crate) regex: crate::RegexEngine,

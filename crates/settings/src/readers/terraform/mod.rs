@@ -1,5 +1,6 @@
 //! Terraform: configurations in native or JSON syntax, plans and states.
 
+mod borrowed_dlqs;
 mod configuration;
 mod files;
 mod fixes;
@@ -9,6 +10,7 @@ mod resource;
 mod show;
 mod stack;
 
+pub(crate) use borrowed_dlqs::find as find_shared_dlqs;
 pub(crate) use files::unused_variable_files;
 
 use super::{Context, Reader, Scope};
@@ -45,7 +47,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Result<Vec<QueueModel>, Err
     if !modules.values().any(|module| RELEVANT.iter().any(|it| module.blocks_of(it).next().is_some())) {
         return Ok(Vec::new());
     }
-    let budget = BUDGET + files.iter().map(|it| it.text().len()).sum::<usize>();
+    let budget = budget(files);
     let root = files::directory(first);
     let found = models(&modules, &root, budget, context);
     // A reusable module may create its queues only from a collection that a caller passes.
@@ -53,6 +55,10 @@ fn read(files: &[&SourceFile], context: &Context) -> Result<Vec<QueueModel>, Err
         return Ok(models(&modules, &root, budget, context));
     }
     Ok(found)
+}
+
+fn budget(files: &[&SourceFile]) -> usize {
+    BUDGET + files.iter().map(|it| it.text().len()).sum::<usize>()
 }
 
 fn models(
@@ -63,9 +69,7 @@ fn models(
 ) -> Vec<QueueModel> {
     let (mut resources, trace, absent_consumers) = configuration::expand(modules, root, budget, *context);
     let shared = fixes::shared_definitions(&resources, trace.operands);
-    let created: Vec<_> =
-        resources.iter().filter(|it| it.kind == "module").flat_map(remote::resources).collect();
-    resources.extend(created);
+    remote::add_resources(&mut resources);
     let (mut stack, origins) = stack::build(&resources, trace.alternatives, context);
     if !absent_consumers.is_empty() {
         stack.inputs.add(Inputs::ANY_CONSUMER, absent_consumers);

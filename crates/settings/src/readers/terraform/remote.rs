@@ -18,7 +18,13 @@ const MAPPING_ARGUMENTS: [&str; 4] =
 /// The `maxReceiveCount` that `terraform-aws-modules/sqs/aws` sets with `create_dlq`.
 const MAX_RECEIVE_COUNT: i64 = 5;
 
-pub(super) fn resources<'a>(call: &Resource<'a>) -> Vec<Resource<'a>> {
+/// Adds the resources that each call among `all` creates.
+pub(super) fn add_resources(all: &mut Vec<Resource>) {
+    let created: Vec<_> = all.iter().filter(|it| it.kind == "module").flat_map(resources).collect();
+    all.extend(created);
+}
+
+fn resources<'a>(call: &Resource<'a>) -> Vec<Resource<'a>> {
     let source = call.values.get("source").and_then(Node::text).unwrap_or_default().to_ascii_lowercase();
     let path = source.split('?').next().unwrap_or_default().trim_end_matches('/').trim_end_matches(".git");
     match path.split_once("terraform-aws-modules/").map(|(_, name)| name) {

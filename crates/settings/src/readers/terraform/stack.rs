@@ -4,8 +4,8 @@ use super::resource::{
     Arguments, FUNCTION, INVOKE_CONFIG, MAPPING, PERMISSION, QUEUE, Resource, names_dlq, objects,
 };
 use crate::aws::{
-    self, BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Sender, Stack, TIMEOUT,
-    VISIBILITY, spelling,
+    self, BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Sender, SharedDlqs, Stack,
+    TIMEOUT, VISIBILITY, spelling,
 };
 use crate::edit::{Group, Syntax};
 use crate::expression::{MISSING, is_unknown};
@@ -44,6 +44,7 @@ impl<'a> Origins<'a> {
 struct Builder<'a> {
     answers: &'a Answers,
     sources: &'a Sources,
+    shared_dlqs: &'a SharedDlqs,
     alternatives: BTreeMap<Span, Vec<Node>>,
     /// The addresses of queues and functions, by everything that identifies them.
     addresses: BTreeMap<&'a str, &'a str>,
@@ -65,6 +66,7 @@ pub(super) fn build<'a>(
     let mut builder = Builder {
         answers: context.answers,
         sources: context.sources,
+        shared_dlqs: context.shared_dlqs,
         alternatives,
         addresses: BTreeMap::new(),
         schedules: BTreeSet::new(),
@@ -146,6 +148,14 @@ impl<'a> Builder<'a> {
             }
             INVOKE_CONFIG => {
                 self.origins.attachments.extend(function.map(|it| ((INVOKE_CONFIG, it), resource)));
+            }
+            "output"
+                if resource
+                    .address
+                    .strip_prefix("output.")
+                    .is_some_and(|it| self.shared_dlqs.has_output(it)) =>
+            {
+                self.stack.exported_dlqs.extend(self.link(resource, &["value"]));
             }
             "aws_lambda_alias" => {
                 self.stack.aliases.extend(function.map(|it| (resource.address.clone(), it)));
