@@ -21,14 +21,16 @@ timeZone: {{ . }}
 "#;
 
 /// A chart whose `CronJob` follows `before`, and has these lines in its spec.
-fn chart(values: &str, before: &str, spec: &str) -> TempDir {
+pub(crate) fn chart(values: &str, before: &str, spec: &str) -> TempDir {
     let end = if before.contains("with ") || before.contains("range ") || before.contains("if ") {
         "{{- end }}\n"
     } else {
         ""
     };
     let spec = spec.replace('\n', "\n  ");
-    let cron_job = format!("{before}\n---\napiVersion: batch/v1\nkind: CronJob\nspec:\n  {spec}\n{end}");
+    let cron_job = format!(
+        "{before}\n---\napiVersion: batch/v1\nkind: CronJob\nmetadata: {{name: tidy}}\nspec:\n  {spec}\n{end}"
+    );
     project(&[
         ("Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\n"),
         ("values.yaml", values),
@@ -39,7 +41,7 @@ fn chart(values: &str, before: &str, spec: &str) -> TempDir {
 
 /// The jobs of a run that does not fail.
 #[track_caller]
-fn jobs(directory: &impl AsRef<Path>) -> Vec<Value> {
+pub(crate) fn jobs(directory: &impl AsRef<Path>) -> Vec<Value> {
     let text = assert_prints(directory, ". --json", 0, "");
     let report = serde_json::Deserializer::from_str(&text).into_iter::<Value>().next().unwrap().unwrap();
     report["jobs"].as_array().unwrap().clone()
@@ -110,7 +112,6 @@ fn a_value_that_is_certainly_the_schedule_fails() {
             "{{ range $name, $job := .Values.jobs }}",
             "schedule: {{ index $.Values.at $name }}",
         ),
-        ("at: @\n", "{{ if .Capabilities.APIVersions.Has \"batch/v1\" }}", "schedule: {{ .Values.at }}"),
     ] {
         let directory = chart(&values.replace('@', "'0 0 3 * * *'"), before, spec);
         assert_prints(&directory, ".", 1, "error[field_count]");
@@ -200,8 +201,8 @@ fn a_template_can_suspend_its_job() {
 }
 
 #[test]
-fn another_values_file_may_inherit_what_it_lacks() {
-    let directory = chart("", "{{- if .Values.enabled }}", "schedule: {{ .Values.at }}");
+fn another_values_file_inherits_what_it_lacks() {
+    let directory = chart("enabled: true\n", "{{- if .Values.enabled }}", "schedule: {{ .Values.at }}");
     std::fs::write(directory.path().join("values-prod.yaml"), "at: 0 3 * * *\n").unwrap();
     assert_eq!(jobs(&directory)[0]["suspended"], false);
 }

@@ -4,6 +4,7 @@ mod check;
 mod config;
 mod cron;
 mod cron_certainty;
+mod cron_chart_agreement;
 mod cron_charts;
 mod cron_chart_rendering;
 mod cron_doubts;

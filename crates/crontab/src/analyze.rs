@@ -8,6 +8,7 @@ use crate::slot::{Slot, slots, zone_names};
 use crate::spread::Rewrite;
 use crate::times::Times;
 use crate::upcoming::{DAY_SECONDS, Upcoming};
+use crate::verdict::may_suit_another_scheduler;
 use crate::week::FIRST_DAYS;
 use crate::zone::is_capitalized;
 use crate::{
@@ -135,7 +136,7 @@ fn parse(
             is_snippet: options.typed,
             cron: options.cron(),
             chart: project.charts.get(input.name),
-            has_default_values: input.name.rsplit(['/', '\\']).next() == Some("values.yaml"),
+            name: input.name,
             chart_reader: options.charts.get(input.name).copied(),
             may_be_patched: project.patches_schedule,
             unit: units.iter().find(|unit| unit.contains(index)).map(|unit| (unit, index)),
@@ -293,7 +294,9 @@ fn report_unknown_zones(week: &Week, files: &mut [File]) {
         let is_offset = zone.trim_start_matches("GMT").trim_start_matches("UTC").starts_with(['+', '-']);
         let error =
             if is_offset { Diagnostic::error("offset_zone") } else { Diagnostic::error("unknown_zone") };
-        files[slot.file].diagnostics.push(error.with("zone", zone).on_line(slot.entry.line));
+        let is_doubt = slot.entry.policy.may_be_unused && may_suit_another_scheduler(zone);
+        let diagnostic = if is_doubt { error.doubt() } else { error };
+        files[slot.file].diagnostics.push(diagnostic.with("zone", zone).on_line(slot.entry.line));
     }
     for file in files {
         file.diagnostics.sort_by_key(|diagnostic| diagnostic.line);

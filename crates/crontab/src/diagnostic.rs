@@ -122,6 +122,15 @@ impl Diagnostic {
         Diagnostic { severity: Severity::Warning, is_doubt: true, ..self }
     }
 
+    /// Marks a diagnostic as the result of tracing a Helm chart's templates, which has a sentence of its own.
+    pub(crate) fn traced(self) -> Self {
+        self.with("source", "chart")
+    }
+
+    pub(crate) fn is_traced(&self) -> bool {
+        self.arguments.contains_key("source")
+    }
+
     pub(crate) fn with_fault(self, field: Field, code: FaultCode) -> Self {
         Diagnostic { fault: Some((field, code)), ..self }
     }

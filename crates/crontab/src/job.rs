@@ -22,6 +22,8 @@ pub enum ConcurrencyPolicy {
 pub(crate) struct Policy {
     /// The job is suspended or disabled, and never starts.
     pub(crate) is_suspended: bool,
+    /// A template may never render the job, so its settings may be meant for another scheduler.
+    pub(crate) may_be_unused: bool,
     pub(crate) concurrency: ConcurrencyPolicy,
     /// Schedules of one file with the same group start the same job, so `concurrency` applies across them.
     pub(crate) group: Option<usize>,

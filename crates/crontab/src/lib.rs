@@ -86,8 +86,8 @@ pub use zone::{Clocks, Zone, ZoneLookup};
 #[doc(hidden)]
 pub mod internal {
     pub use crate::analyze::analyze_project;
-    pub use crate::helm::HelmChart;
     pub use crate::outcome::{Failure, Outcome};
     pub use crate::project::Project;
+    pub use crate::readers::HelmChart;
     pub use crate::readers::has_expression;
 }

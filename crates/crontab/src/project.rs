@@ -1,6 +1,6 @@
 //! What the CLI knows about the inputs from their directory and its flags.
 
-use crate::helm::HelmChart;
+use crate::readers::HelmChart;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ pub struct Project {
     pub discovered: BTreeSet<String>,
     /// The names of the unread files that certainly declare a schedule.
     pub unreadable: BTreeSet<String>,
-    /// For the inputs that are a Helm chart's values, by name: that chart.
+    /// For the inputs that are a Helm chart's values or templates, by name: that chart.
     pub charts: BTreeMap<String, Arc<HelmChart>>,
     /// Whether a Kustomize overlay sets the schedule of a `CronJob`.
     pub patches_schedule: bool,

@@ -49,6 +49,11 @@ fn is_java_or_posix(zone: &str) -> bool {
         || rest.starts_with(|it: char| it.is_ascii_digit() || "+-<".contains(it))
 }
 
+/// Whether some scheduler may accept a time zone that is no IANA name.
+pub(crate) fn may_suit_another_scheduler(zone: &str) -> bool {
+    !zone.contains('/') || is_java_or_posix(zone)
+}
+
 impl File {
     /// Whether one of this file's diagnostics says that something was not evaluated, rather than that it is certainly wrong.
     pub fn is_unevaluated(&self, diagnostic: &Diagnostic) -> bool {

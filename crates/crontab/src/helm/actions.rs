@@ -14,23 +14,34 @@ pub(super) enum Token<'a> {
 
 #[derive(Debug)]
 pub(super) enum Part<'a> {
-    Text(&'a str),
-    Action(Vec<Token<'a>>),
+    /// Text, and the line on which it starts.
+    Text(&'a str, u32),
+    Action(Action<'a>),
+}
+
+#[derive(Debug)]
+pub(super) struct Action<'a> {
+    pub(super) tokens: Vec<Token<'a>>,
+    /// Whether only white space precedes it on its line.
+    pub(super) starts_line: bool,
 }
 
 /// Applies the trim markers and drops the comments. An action that is not closed ends the template.
 pub(super) fn split(template: &str) -> Vec<Part<'_>> {
-    let (mut parts, mut rest) = (Vec::new(), template);
+    let (mut parts, mut rest, mut line) = (Vec::new(), template, 1_u32);
     while let Some((text, action)) = rest.split_once("{{") {
         let trimmed_action = action.strip_prefix('-').filter(|it| it.starts_with(char::is_whitespace));
-        parts.push(Part::Text(if trimmed_action.is_some() { text.trim_end() } else { text }));
+        parts.push(Part::Text(if trimmed_action.is_some() { text.trim_end() } else { text }, line));
         let Some((tokens, after)) = read_action(trimmed_action.unwrap_or(action)) else { return parts };
         if !tokens.is_empty() {
-            parts.push(Part::Action(tokens));
+            let starts_line = text.trim_end_matches([' ', '\t']).ends_with('\n');
+            parts.push(Part::Action(Action { tokens, starts_line }));
         }
+        let consumed = &rest[..rest.len() - after.len()];
+        line = consumed.matches('\n').fold(line, |line, _| line.saturating_add(1));
         rest = after;
     }
-    parts.push(Part::Text(rest));
+    parts.push(Part::Text(rest, line));
     parts
 }
 

@@ -29,24 +29,51 @@ pub(crate) enum Condition {
 pub(crate) struct Piece {
     pub(crate) conditions: Vec<Arc<Condition>>,
     pub(crate) expression: Expression,
+    /// The line on which it starts, if it is text of the template's own file.
+    pub(super) line: Option<u32>,
+}
+
+impl Piece {
+    pub(super) fn unconditional(expression: Expression) -> Self {
+        Piece { conditions: Vec::new(), expression, line: None }
+    }
+}
+
+/// When a member of the first of two merged dictionaries has precedence.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Merge {
+    /// If it is not empty, as with `merge`.
+    FillEmpty,
+    /// If it is set, even to `false`, as with `mergeOverwrite`.
+    Overwrite,
 }
 
 #[derive(Clone, Debug)]
 pub(crate) enum Expression {
     Unknown,
+    /// The unknown output of an action on a line of its own, which can start new lines.
+    UnknownLines,
     /// The top-level context, which has `Values`.
     Root,
     Literal(String),
+    /// A member that a dictionary does not have.
+    Absent,
     Value(Vec<Step>),
     /// The key or index of a loop's current item.
     ItemKey(LoopId),
     Dictionary(Vec<(String, Expression)>),
-    /// Two dictionaries, of which the first has precedence.
-    Merged(Box<[Expression; 2]>),
+    /// Two merged dictionaries, or the same member of both.
+    Merged(Merge, Box<[Expression; 2]>),
     /// A condition, the result if it is not empty, and the result if it is.
     Choice(Box<[Expression; 3]>),
     Equal(Box<[Expression; 2]>),
     IsSet(Box<Expression>),
+    /// A copy of a value, which a template can change without changing the original.
+    Copied(Box<Expression>),
+    /// A value in quotes. YAML reads the same value from it, but an `if` takes it for text.
+    Quoted(Box<Expression>),
+    /// The same for a value that is turned into text without quotes.
+    Formatted(Box<Expression>),
     /// The output of `include` or `indent`.
     Rendered(Arc<[Piece]>),
 }
@@ -80,9 +107,12 @@ impl Expression {
         let size_of_parts = match self {
             Expression::Value(steps) => steps.len(),
             Expression::Dictionary(members) => members.iter().map(|it| it.1.size()).sum(),
-            Expression::Merged(parts) | Expression::Equal(parts) => parts.iter().map(Self::size).sum(),
+            Expression::Merged(_, parts) | Expression::Equal(parts) => parts.iter().map(Self::size).sum(),
             Expression::Choice(parts) => parts.iter().map(Self::size).sum(),
-            Expression::IsSet(value) => value.size(),
+            Expression::IsSet(value)
+            | Expression::Copied(value)
+            | Expression::Quoted(value)
+            | Expression::Formatted(value) => value.size(),
             _ => 0,
         };
         1 + size_of_parts
@@ -95,9 +125,15 @@ impl Expression {
                 Expression::Value(steps.iter().chain([step]).cloned().collect()).limited()
             }
             (Expression::Dictionary(members), Step::Key(key)) => {
-                members.iter().rfind(|it| it.0 == *key).map_or(Expression::literal(""), |it| it.1.clone())
+                members.iter().rfind(|it| it.0 == *key).map_or(Expression::Absent, |it| it.1.clone())
             }
-            (Expression::Merged(parts), _) => parts[0].member(step).or(parts[1].member(step)),
+            (Expression::Absent, _) => Expression::Absent,
+            (Expression::Merged(merge, parts), _) => {
+                Expression::Merged(*merge, parts.each_ref().map(|it| it.member(step)).into()).limited()
+            }
+            // The text that `toYaml` makes of a map has the same members.
+            (Expression::Formatted(value), _) => value.member(step),
+            (Expression::Copied(value), _) => Expression::Copied(value.member(step).into()),
             (Expression::Choice(parts), _) => {
                 Expression::choice(parts[0].clone(), parts[1].member(step), parts[2].member(step))
             }
@@ -111,11 +147,20 @@ impl Expression {
         keys.fold(self, |parent, key| parent.member(&Step::Key(key.to_owned())))
     }
 
+    /// Whether this may be the current item of a loop, or a value in it.
+    pub(super) fn depends_on_item(&self, id: LoopId) -> bool {
+        self.printed_paths().into_iter().flatten().any(|step| matches!(step, Step::Item(it) if *it == id))
+    }
+
     /// The paths of the values that this may be.
     pub(super) fn printed_paths(&self) -> Vec<&[Step]> {
         match self {
             Expression::Value(steps) => vec![steps],
             Expression::Choice(parts) => parts[1..].iter().flat_map(Self::printed_paths).collect(),
+            Expression::Merged(_, parts) => parts.iter().flat_map(Self::printed_paths).collect(),
+            Expression::Copied(value) | Expression::Quoted(value) | Expression::Formatted(value) => {
+                value.printed_paths()
+            }
             _ => Vec::new(),
         }
     }

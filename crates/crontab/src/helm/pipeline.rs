@@ -1,14 +1,10 @@
 //! Turns the pipeline of an action into an expression. The result of a function that is not listed here is unknown.
 
 use super::actions::Token;
-use super::expression::{Expression, Piece, Step};
+use super::expression::{Expression, Merge, Piece, Step};
 
 const MAX_PARENTHESES: usize = 16;
 const MAX_INDENT: usize = 100;
-
-/// The functions that do not change what YAML reads from their one argument.
-const PASS_THROUGH: [&str; 11] =
-    ["", "quote", "squote", "toString", "print", "trim", "int", "int64", "toYaml", "toJson", "deepCopy"];
 
 /// What a pipeline needs from the template around it.
 pub(super) trait Environment {
@@ -17,6 +13,12 @@ pub(super) trait Environment {
 
     /// The output of a named template.
     fn include(&mut self, name: &str, context: Expression) -> Expression;
+
+    /// Records that a value is changed in place.
+    fn mutate(&mut self, target: &Expression);
+
+    /// Records that a merge changes its first dictionary in place.
+    fn merge_into(&mut self, target: &Expression);
 
     /// Counts work against the chart's limit, and returns whether it may be done.
     fn spend(&mut self, pieces: &[Piece]) -> bool;
@@ -77,6 +79,9 @@ fn operand(
             environment.variable(name).fields(fields)
         }
         Token::Word(word) if is_function(word) => call(word, &[], environment),
+        Token::Quoted(text) if text.contains('\\') || text.contains("{{") => Expression::Unknown,
+        // Unlike the boolean and the number, these strings are not empty.
+        Token::Quoted(text @ ("false" | "0")) => Expression::Formatted(Expression::literal(text).into()),
         Token::Word(text) | Token::Quoted(text) => Expression::literal(text),
         Token::Symbol(_) | Token::Fields(_) => Expression::Unknown,
     }
@@ -84,16 +89,26 @@ fn operand(
 
 /// `function` is empty for a command that is only a value.
 fn call(function: &str, arguments: &[Expression], environment: &mut dyn Environment) -> Expression {
-    use Expression::{Literal, Unknown};
+    use Expression::{Formatted, Literal, Quoted, Rendered, Unknown};
+    record_mutation(function, arguments, environment);
     let all = arguments.iter().cloned();
     let equal =
         |left: &Expression, right: &Expression| Expression::Equal([left.clone(), right.clone()].into());
-    let merged = |first, second| Expression::Merged([first, second].into()).limited();
+    let merged = |merge| move |first, second| Expression::Merged(merge, [first, second].into()).limited();
+    // The output of a named template is text already.
+    let as_text = |kind: fn(Box<Expression>) -> Expression, value: &Expression| match value {
+        Rendered(_) => value.clone(),
+        _ => kind(value.clone().into()),
+    };
     let result = match (function, arguments) {
-        (_, [value]) if PASS_THROUGH.contains(&function) => value.clone(),
-        ("required", [_, value]) | ("tpl", [value, _]) => value.clone(),
+        ("" | "trim" | "int" | "int64", [value]) | ("required", [_, value]) => value.clone(),
+        ("deepCopy", [value]) => Expression::Copied(value.clone().into()),
+        ("quote" | "squote", [value]) => as_text(Quoted, value),
+        ("toString" | "print" | "toYaml" | "toJson", [value]) | ("tpl", [value, _]) => {
+            as_text(Formatted, value)
+        }
         ("printf", [Literal(format), value]) if matches!(format.as_str(), "%s" | "%q" | "%v") => {
-            value.clone()
+            as_text(Formatted, value)
         }
         ("default", [fallback, value]) => value.clone().or(fallback.clone()),
         ("or" | "coalesce", _) => all.rev().reduce(|rest, first| first.or(rest)).unwrap_or(Unknown),
@@ -102,19 +117,36 @@ fn call(function: &str, arguments: &[Expression], environment: &mut dyn Environm
         ("ternary", [then, otherwise, condition]) => {
             Expression::choice(condition.clone(), then.clone(), otherwise.clone())
         }
+        ("eq" | "ne", [Quoted(_), _] | [_, Quoted(_)]) => Unknown,
         ("eq", [left, right]) => equal(left, right),
         ("ne", [left, right]) => equal(left, right).negated(),
         ("hasKey", [parent, key]) => Expression::IsSet(lookup(parent, key).into()),
         ("index" | "get", _) => all.reduce(|parent, key| lookup(&parent, &key)).unwrap_or(Unknown),
         ("dict", _) | ("list", []) => dictionary(arguments),
-        ("merge", _) => all.reduce(merged).unwrap_or(Unknown),
-        ("mergeOverwrite", _) => all.rev().reduce(merged).unwrap_or(Unknown),
+        ("merge", _) => all.reduce(merged(Merge::FillEmpty)).unwrap_or(Unknown),
+        ("mergeOverwrite", _) => all.rev().reduce(merged(Merge::Overwrite)).unwrap_or(Unknown),
         ("include" | "template", [Literal(name), context]) => environment.include(name, context.clone()),
         ("indent", [Literal(width), value]) => indented("", width, value, environment),
         ("nindent", [Literal(width), value]) => indented("\n", width, value, environment),
         _ => Unknown,
     };
     result.limited()
+}
+
+/// Whether a function merges its other arguments into the first.
+pub(super) fn is_merge(function: &str) -> bool {
+    matches!(function, "merge" | "mergeOverwrite" | "mustMerge" | "mustMergeOverwrite")
+}
+
+fn record_mutation(function: &str, arguments: &[Expression], environment: &mut dyn Environment) {
+    match (function, arguments) {
+        ("set" | "unset", [parent, key @ (Expression::Literal(_) | Expression::ItemKey(_)), ..]) => {
+            environment.mutate(&lookup(parent, key));
+        }
+        ("set" | "unset", [parent, ..]) => environment.mutate(parent),
+        (_, [target, ..]) if is_merge(function) => environment.merge_into(target),
+        _ => {}
+    }
 }
 
 fn lookup(parent: &Expression, key: &Expression) -> Expression {
@@ -136,12 +168,11 @@ fn dictionary(arguments: &[Expression]) -> Expression {
 fn indented(start: &str, width: &str, value: &Expression, environment: &mut dyn Environment) -> Expression {
     let Ok(width @ 0..=MAX_INDENT) = width.parse() else { return Expression::Unknown };
     let margin = " ".repeat(width);
-    let unconditional = |expression| Piece { conditions: Vec::new(), expression };
-    let mut pieces = vec![unconditional(Expression::Literal(format!("{start}{margin}")))];
+    let mut pieces = vec![Piece::unconditional(Expression::Literal(format!("{start}{margin}")))];
     match value {
         Expression::Rendered(inner) if environment.spend(inner) => pieces.extend(inner.iter().cloned()),
         Expression::Rendered(_) => return Expression::Unknown,
-        _ => pieces.push(unconditional(value.clone())),
+        _ => pieces.push(Piece::unconditional(value.clone())),
     }
     for piece in &mut pieces[1..] {
         if let Expression::Literal(text) = &mut piece.expression {

@@ -1,7 +1,9 @@
 //! Renders templates without values: every branch is output, each piece with its conditions.
 
-use super::actions::{self, Part, Token};
+use super::actions::{self, Action, Part, Token};
+use super::blocks::{Definitions, interrupted_loops, without_definitions};
 use super::expression::{Condition, Expression, LoopId, Piece, Step};
+use super::mutations::Mutations;
 use super::pipeline::{self, Environment};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,45 +14,32 @@ const TEXT_BYTES_PER_WORK: usize = 32;
 const MAX_INCLUDE_DEPTH: usize = 12;
 const MAX_CONDITIONS: usize = 64;
 
-/// The output of each template, or `None` if the chart exceeds a limit.
-pub(super) fn render(templates: &[String]) -> Option<Vec<Vec<Piece>>> {
-    let mut definitions = BTreeMap::new();
-    let bodies: Vec<_> =
-        templates.iter().map(|it| without_definitions(actions::split(it), &mut definitions)).collect();
-    let mut chart = Chart { definitions: &definitions, work: 0, loops: 0 };
-    let outputs = bodies.iter().map(|it| Renderer::run(&mut chart, it, Expression::Root, 0)).collect();
-    (chart.work <= MAX_WORK).then_some(outputs)
+pub(super) struct Rendered<'a> {
+    /// The name and the output of each template.
+    pub(super) outputs: Vec<(&'a str, Vec<Piece>)>,
+    pub(super) mutations: Mutations,
 }
 
-type Definitions<'a> = BTreeMap<&'a str, Vec<Part<'a>>>;
-
-/// Moves the body of each `define` to `definitions`.
-fn without_definitions<'a>(parts: Vec<Part<'a>>, definitions: &mut Definitions<'a>) -> Vec<Part<'a>> {
-    let (mut body, mut parts) = (Vec::new(), parts.into_iter());
-    while let Some(part) = parts.next() {
-        if let Part::Action(tokens) = &part
-            && let [Token::Word("define"), Token::Quoted(name)] = tokens[..]
-        {
-            let mut depth = 1;
-            let is_inside = |part: &Part| {
-                depth += depth_change(part);
-                depth > 0
-            };
-            definitions.insert(name, parts.by_ref().take_while(is_inside).collect());
-        } else {
-            body.push(part);
+/// Returns `None` if the chart exceeds a limit.
+pub(super) fn render(templates: &BTreeMap<String, String>) -> Option<Rendered<'_>> {
+    let (mut definitions, mut bodies) = (BTreeMap::new(), Vec::new());
+    for (name, text) in templates {
+        let body = without_definitions(actions::split(text), &mut definitions);
+        if is_manifest(name) {
+            bodies.push((name.as_str(), body));
         }
     }
-    body
+    let mut chart = Chart { definitions: &definitions, work: 0, loops: 0, mutations: Mutations::default() };
+    let outputs =
+        bodies.iter().map(|(name, body)| (*name, Renderer::run(&mut chart, body, Expression::Root, 0)));
+    let outputs = outputs.collect();
+    (chart.work <= MAX_WORK).then_some(Rendered { outputs, mutations: chart.mutations })
 }
 
-fn depth_change(part: &Part) -> isize {
-    let Part::Action(tokens) = part else { return 0 };
-    match tokens.first() {
-        Some(Token::Word("if" | "with" | "range" | "block")) => 1,
-        Some(Token::Word("end")) => -1,
-        _ => 0,
-    }
+/// Helm takes only the definitions from a file whose name starts with `_`, and installs nothing from the notes.
+fn is_manifest(path: &str) -> bool {
+    let name = path.rsplit('/').next().unwrap_or(path);
+    !name.starts_with('_') && name != "NOTES.txt"
 }
 
 /// What the templates of a chart share.
@@ -58,6 +47,7 @@ struct Chart<'a> {
     definitions: &'a Definitions<'a>,
     work: usize,
     loops: LoopId,
+    mutations: Mutations,
 }
 
 struct Variable<'a> {
@@ -85,6 +75,8 @@ struct Renderer<'c, 'a> {
     blocks: Vec<Block>,
     conditions: Vec<Arc<Condition>>,
     output: Vec<Piece>,
+    /// Whether the current action assigns to `$_`, and so is there only for what it changes in place.
+    discards_result: bool,
 }
 
 impl<'c, 'a> Renderer<'c, 'a> {
@@ -94,11 +86,13 @@ impl<'c, 'a> Renderer<'c, 'a> {
         context: Expression,
         include_depth: usize,
     ) -> Vec<Piece> {
-        let (variables, blocks, conditions, output) = Default::default();
-        let mut renderer = Renderer { chart, include_depth, variables, blocks, conditions, output };
+        let (variables, blocks, conditions, output, discards_result) = Default::default();
+        let mut renderer =
+            Renderer { chart, include_depth, variables, blocks, conditions, output, discards_result };
         renderer.declare("$", context.clone());
         renderer.declare(".", context);
-        for part in parts {
+        let interrupted = interrupted_loops(parts);
+        for (index, part) in parts.iter().enumerate() {
             if renderer.conditions.len() > MAX_CONDITIONS {
                 renderer.chart.work = MAX_WORK + 1;
             }
@@ -106,27 +100,27 @@ impl<'c, 'a> Renderer<'c, 'a> {
                 break;
             }
             match part {
-                Part::Text(text) => renderer.print(Expression::literal(text)),
-                Part::Action(tokens) => renderer.act(tokens),
+                Part::Text(text, line) => {
+                    let line = (include_depth == 0).then_some(*line);
+                    renderer.print(&[Piece { line, ..Piece::unconditional(Expression::literal(text)) }]);
+                }
+                Part::Action(action) => renderer.act(action, interrupted.contains(&index)),
             }
         }
         renderer.output
     }
 
-    fn act(&mut self, tokens: &[Token<'a>]) {
+    fn act(&mut self, action: &Action<'a>, is_interrupted_loop: bool) {
+        let tokens = &action.tokens[..];
         self.chart.work += tokens.len();
-        // `set` and `unset` change a dictionary in place.
-        for pair in tokens.windows(2) {
-            if let [Token::Word("set" | "unset"), Token::Word(name)] = pair
-                && name.starts_with('$')
-                && *name != "$"
-            {
-                self.assign(name, Expression::Unknown);
-            }
-        }
+        self.discards_result = tokens.first() == Some(&Token::Word("$_"));
         match tokens {
             [Token::Word(keyword @ ("if" | "with" | "range" | "block")), rest @ ..] => {
                 let (conditions, variables) = (self.conditions.len(), self.variables.len());
+                if is_interrupted_loop {
+                    // Which of its items are rendered is unknown.
+                    self.conditions.push(Arc::new(Condition::NotEmpty(Expression::Unknown)));
+                }
                 let subject = self.enter_branch(keyword, rest);
                 self.blocks.push(Block { conditions, variables, subject });
             }
@@ -145,9 +139,28 @@ impl<'c, 'a> Renderer<'c, 'a> {
                 let value = pipeline::evaluate(rest, self);
                 self.assign(name, value);
             }
-            _ => {
-                let value = pipeline::evaluate(tokens, self);
-                self.print(value);
+            [Token::Word("break" | "continue" | "fail"), ..] => {}
+            _ => match pipeline::evaluate(tokens, self) {
+                Expression::Rendered(pieces) => self.print(&pieces),
+                Expression::Unknown if action.starts_line => {
+                    self.print(&[Piece::unconditional(Expression::UnknownLines)]);
+                }
+                value => self.print(&[Piece::unconditional(value)]),
+            },
+        }
+        self.forget_changed_variables(tokens);
+    }
+
+    /// A dictionary that the template has built is unknown once it is changed in place. `Mutations` has the chart's values.
+    fn forget_changed_variables(&mut self, tokens: &[Token<'a>]) {
+        for pair in tokens.windows(2) {
+            let [Token::Word(function), Token::Word(target)] = *pair else { continue };
+            let is_change =
+                matches!(function, "set" | "unset") || (pipeline::is_merge(function) && self.discards_result);
+            let name = if target.starts_with('.') { "." } else { target.split('.').next().unwrap_or(target) };
+            let is_built = !matches!(self.variable(name), Expression::Root | Expression::Value(_));
+            if is_change && is_built {
+                self.assign(name, Expression::Unknown);
             }
         }
     }
@@ -210,17 +223,13 @@ impl<'c, 'a> Renderer<'c, 'a> {
         variable.value = value;
     }
 
-    fn print(&mut self, expression: Expression) {
-        let pieces = match expression {
-            Expression::Rendered(pieces) => pieces,
-            _ => Arc::from([Piece { conditions: Vec::new(), expression }]),
-        };
-        if !self.spend(&pieces) {
+    fn print(&mut self, pieces: &[Piece]) {
+        if !self.spend(pieces) {
             return;
         }
-        for piece in pieces.iter() {
+        for piece in pieces {
             let conditions = [&self.conditions[..], &piece.conditions[..]].concat();
-            self.output.push(Piece { conditions, expression: piece.expression.clone() });
+            self.output.push(Piece { conditions, expression: piece.expression.clone(), line: piece.line });
         }
     }
 }
@@ -236,6 +245,22 @@ impl Environment for Renderer<'_, '_> {
                 Expression::Rendered(Renderer::run(self.chart, parts, context, self.include_depth + 1).into())
             }
             _ => Expression::Unknown,
+        }
+    }
+
+    fn mutate(&mut self, target: &Expression) {
+        self.chart.mutations.add(target);
+    }
+
+    /// A template that keeps the result reads that, and not the target. But a loop's next item sees a target that the items share.
+    fn merge_into(&mut self, target: &Expression) {
+        let innermost_loop = self.conditions.iter().rev().find_map(|it| match **it {
+            Condition::Each(id, _) => Some(id),
+            Condition::NotEmpty(_) => None,
+        });
+        let is_shared_by_items = innermost_loop.is_some_and(|id| !target.depends_on_item(id));
+        if self.discards_result || is_shared_by_items {
+            self.mutate(target);
         }
     }
 

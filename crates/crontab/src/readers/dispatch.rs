@@ -4,8 +4,8 @@ use super::detect::{self, Format};
 use super::settings::Settings;
 use super::tree::Node;
 use super::{
-    Output, ReadOptions, canary, cron, eventbridge, from_hcl, from_tokens, from_yaml, github, helm_jobs,
-    jenkins, kubernetes, list, spring, systemd,
+    Output, ReadOptions, canary, cron, eventbridge, from_hcl, from_tokens, from_yaml, github, helm, jenkins,
+    kubernetes, list, spring, systemd,
 };
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::system::System;
@@ -23,7 +23,8 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
     out.is_json = text.trim_start().starts_with('{');
     out.may_be_patched = options.may_be_patched;
     if chosen.is_none() {
-        out.chart = options.chart.cloned();
+        out.is_in_chart = options.chart.is_some();
+        out.chart = options.chart.filter(|it| !it.is_template(options.name)).cloned();
         out.chart_reader = options.chart_reader;
     }
     match (chosen, detect::format(text)) {
@@ -97,14 +98,21 @@ fn read_tree(root: &Node, out: &mut Output) {
 
 fn read_yaml(text: &str, options: &ReadOptions, out: &mut Output) {
     let mut values = Vec::new();
+    let chart = options.chart.filter(|_| out.is_in_chart);
+    let is_chart_template = chart.is_some_and(|it| it.is_template(options.name));
     for document in from_yaml::documents(text, out) {
-        if let Some(chart) = out.chart.clone() {
-            helm_jobs::read(&document, &chart, options.has_default_values, out);
+        match chart {
+            Some(chart) if is_chart_template => helm::read_template(&document, options.name, chart, out),
+            Some(chart) => helm::read_values(&document, chart, out),
+            None => {}
         }
         read_tree(&document, out);
         document.walk(&mut |path| values.extend(path.last().map(|(_, node)| (*node).clone())));
     }
     read_remaining(&values, out);
+    if is_chart_template {
+        helm::restate_warnings(out);
+    }
 }
 
 fn read_code(text: &str, out: &mut Output) {
@@ -156,11 +164,8 @@ fn read_remaining(values: &[Node], out: &mut Output) {
             let warning = Diagnostic::warning("unread_schedule").with("value", line);
             // Beside the file's own schedules, it may be an argument of one of their programs.
             let may_be_argument = !claimed.is_empty();
-            let may_reach_cron_job = out.chart.as_ref().is_some_and(|it| it.has_untraced_schedule);
-            out.report(
-                node.offset,
-                if may_be_argument || may_reach_cron_job { warning.doubt() } else { warning },
-            );
+            let is_doubt = may_be_argument || out.may_feed_cron_job;
+            out.report(node.offset, if is_doubt { warning.doubt() } else { warning });
         }
     }
 }

@@ -74,7 +74,8 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         out.report(node.offset, Diagnostic::error("zone_key").with("setting", key));
         zone = None;
     }
-    let settings = Settings { name: tree::name(path), zone, policy: policy(scope, schedule.offset, out) };
+    let policy = policy(scope, schedule.offset, out);
+    let settings = Settings { name: tree::name(path), zone, policy, ..Settings::default() };
     for (_, map) in path {
         Scope { map, ..scope }
             .skip(&["condition", "count", "foreach", "create", "createrules", "createschedules"], out);

@@ -15,7 +15,7 @@ pub(super) fn string(token: &Token) -> Option<Node> {
     } else {
         Kind::Literal
     };
-    Some(Node { offset, text, kind })
+    Some(Node::new(offset, &text, kind))
 }
 
 /// A string literal's value. Any other expression is dynamic, with its first tokens as text.
@@ -31,7 +31,7 @@ pub(super) fn value(tokens: &[Token]) -> Node {
         text.extend([if token.offset > end { " " } else { "" }, token.text]);
         end = token.offset + token.text.len();
     }
-    Node { offset, text, kind: Kind::Dynamic }
+    Node::new(offset, &text, Kind::Dynamic)
 }
 
 /// Like [`value`], but follows a name that the file assigns exactly once.

@@ -83,7 +83,7 @@ fn scalar(text: &str, span: Range<usize>, value: &str, style: Style, is_shared: 
         }
         _ => (value, Kind::Editable),
     };
-    Node::new(offset, value.trim_end(), kind)
+    Node { is_quoted: !is_plain, ..Node::new(offset, value.trim_end(), kind) }
 }
 
 /// Whether a value that a later one overrides has a schedule, or is a setting of the schedule beside it.

@@ -44,7 +44,7 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     let [ancestors @ .., (_, map)] = path else { return };
     check_structure(Scope { root: path[0].1, map }, ancestors, out);
     if let Some(schedule) = map.get("schedule")
-        && !(out.chart.is_some() && out.claimed.contains(&schedule.offset))
+        && !out.is_traced(schedule)
     {
         read_job(path, schedule, reader(path, out), out);
     }
@@ -111,15 +111,9 @@ fn read_job(path: &Path, schedule: &Node, chart: Option<Chart>, out: &mut Output
     if !is_known {
         report_inherited(ancestors, scope, out);
     }
-    if let Some(map) = spec.get("jobtemplate").and_then(|template| template.get("spec")) {
-        let is_reported = is_manifest || path.iter().any(|it| it.0.starts_with("kubernetes_cron_job"));
-        let keys = if is_reported { &["suspend"][..] } else { &["suspend", "timezone", "concurrencypolicy"] };
-        Scope { map, ..scope }.skip(keys, out);
-        // Such a Job is created, but starts no pod.
-        if let Some(node) = map.get("parallelism").filter(|node| node.text == "0") {
-            out.report(node.offset, Diagnostic::not_applied("parallelism", &node.text));
-        }
-    }
+    let is_reported = is_manifest || path.iter().any(|it| it.0.starts_with("kubernetes_cron_job"));
+    let keys = if is_reported { &["suspend"][..] } else { &["suspend", "timezone", "concurrencypolicy"] };
+    report_job_settings(scope, keys, out);
     let schedule = scope.resolve(schedule, out);
     let is_words = |text: &str| !text.contains(|it: char| it.is_ascii_digit() || "*?@".contains(it));
     if is_manifest && out.may_be_patched && schedule.literal().is_some_and(is_words) {
@@ -138,9 +132,22 @@ fn read_job(path: &Path, schedule: &Node, chart: Option<Chart>, out: &mut Output
     }
 }
 
+/// Reports these settings of the Job in a `CronJob`'s spec as not applied.
+pub(super) fn report_job_settings(spec: Scope, keys: &[&str], out: &mut Output) {
+    let Some(map) = spec.map.get("jobtemplate").and_then(|template| template.get("spec")) else { return };
+    Scope { map, ..spec }.skip(keys, out);
+    // Such a Job is created, but starts no pod.
+    if let Some(node) = map.get("parallelism").filter(|node| node.text == "0") {
+        out.report(node.offset, Diagnostic::not_applied("parallelism", &node.text));
+    }
+}
+
 /// Reads the settings in a `CronJob`'s spec.
 pub(super) fn read_settings(spec: Scope, out: &mut Output) -> Settings {
     let mut settings = Settings { zone: spec.text("timezone", out), ..Settings::default() };
+    let has_zone_key = spec.map.get("timezone").is_some_and(|it| it.literal() != Some(""));
+    // A template's directive can add the key.
+    settings.has_unknown_zone = has_zone_key || out.is_template();
     settings.policy.is_suspended = spec.read("suspend", out, boolean) == Some(true);
     settings.policy.concurrency = spec.read("concurrencypolicy", out, concurrency).unwrap_or_default();
     if let Some(deadline) = spec.map.get("startingdeadlineseconds")
@@ -164,7 +171,8 @@ fn check_structure(scope: Scope, ancestors: &Path, out: &mut Output) {
     if is_cron_job(map) || is_terraform {
         report_other_levels(map, out);
     }
-    if is_cron_job(map) && map.get("metadata").is_some() {
+    let has_traced_schedule = map.get("kind").is_some_and(|it| out.is_traced(it));
+    if is_cron_job(map) && map.get("metadata").is_some() && !has_traced_schedule {
         if map.get("spec").is_none() {
             scope.skip(&["timezone", "suspend", "concurrencypolicy"], out);
         }
@@ -238,13 +246,14 @@ pub(super) fn read_schedule(schedule: &Node, mut settings: Settings, out: &mut O
     if node.text.contains('\n') && node.literal().is_some() {
         node = Node::new(node.offset, &node.text.replace('\n', " "), Kind::Literal);
     }
-    if expression::read(&node, System::Kubernetes, &settings, out).is_some() && settings.zone.is_none() {
+    let has_no_zone = settings.zone.is_none() && !settings.has_unknown_zone;
+    if expression::read(&node, System::Kubernetes, &settings, out).is_some() && has_no_zone {
         out.report_once(schedule.offset, Diagnostic::note("controller_zone"));
     }
 }
 
 /// Removes and reports unknown keys. The API server rejects or drops one such as `timezone`, so it must not take effect here.
-fn without_misspelled_keys(spec: &Node, out: &mut Output) -> Node {
+pub(super) fn without_misspelled_keys(spec: &Node, out: &mut Output) -> Node {
     let mut members = spec.children().to_vec();
     members.retain(|(key, value)| {
         let is_other =
@@ -254,6 +263,7 @@ fn without_misspelled_keys(spec: &Node, out: &mut Output) -> Node {
         }
         let diagnostic = match SPEC_KEYS.iter().find(|known| tree::is_key(key, &known.to_ascii_lowercase())) {
             Some(known) => Diagnostic::error("unknown_key").with("fix", known),
+            None if key.contains("{{") => Diagnostic::not_applied(key, &value.text),
             None => Diagnostic::warning("unknown_key"),
         };
         out.report(value.offset, diagnostic.with("setting", key));

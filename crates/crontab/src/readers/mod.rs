@@ -6,7 +6,7 @@ mod canary;
 mod cron;
 mod eventbridge;
 mod github;
-mod helm_jobs;
+mod helm;
 mod jenkins;
 mod kubernetes;
 mod list;
@@ -20,7 +20,6 @@ mod fixed_offset;
 mod from_hcl;
 mod from_tokens;
 mod from_yaml;
-mod helm_values;
 mod mention;
 mod pitfalls;
 mod placeholder;
@@ -30,6 +29,7 @@ mod tree;
 
 pub(crate) use cron::is_bare;
 pub(crate) use dispatch::read;
+pub use helm::HelmChart;
 pub use mention::has_expression;
 pub(crate) use placeholder::is_placeholder;
 pub(crate) use systemd::UnitFiles;
@@ -38,7 +38,6 @@ use crate::Chart;
 use crate::cron::Cron;
 use crate::diagnostic::Diagnostic;
 use crate::entry::Entry;
-use crate::helm::HelmChart;
 use crate::system::System;
 use crate::table::{Crontab, Variable};
 use std::collections::BTreeSet;
@@ -66,10 +65,10 @@ pub(crate) struct ReadOptions<'a> {
     pub(crate) is_snippet: bool,
     /// The cron implementation that runs the file.
     pub(crate) cron: Option<Cron>,
-    /// If the file is a Helm chart's values, that chart.
+    /// If the file is a Helm chart's values or one of its templates, that chart.
     pub(crate) chart: Option<&'a Arc<HelmChart>>,
-    /// Whether the file is the one from which a chart's other values files inherit.
-    pub(crate) has_default_values: bool,
+    /// The file's name, by which its chart knows a template.
+    pub(crate) name: &'a str,
     /// What reads every `schedule` in the file, according to the caller.
     pub(crate) chart_reader: Option<Chart>,
     /// Whether an overlay may replace the schedule of a `CronJob`.
@@ -93,7 +92,12 @@ pub(crate) struct Output {
     is_line_based: bool,
     is_json: bool,
     may_be_patched: bool,
+    /// The chart whose values the file is.
     chart: Option<Arc<HelmChart>>,
+    /// Whether the jobs of the file are read through its chart first.
+    is_in_chart: bool,
+    /// Whether a value that is not read as a schedule may still be that of one of the chart's `CronJob` objects.
+    may_feed_cron_job: bool,
     chart_reader: Option<Chart>,
     /// Whether the file is for another cloud, whose `cron(…)` is not read as AWS does.
     is_foreign: bool,
@@ -170,6 +174,11 @@ impl Output {
         if matches!(node.kind, Kind::Literal) {
             self.referenced.insert(node.text.clone());
         }
+    }
+
+    /// Whether a value was already read through the file's Helm chart.
+    fn is_traced(&self, node: &Node) -> bool {
+        self.is_in_chart && self.claimed.contains(&node.offset)
     }
 
     /// Whether too many values were claimed; if so, reports `too_complex`. The limit exists because each can cost a full pass.

@@ -10,6 +10,8 @@ use crate::job::Policy;
 pub(super) struct Settings {
     pub(super) name: String,
     pub(super) zone: Option<String>,
+    /// Whether the job may have a time zone that could not be read.
+    pub(super) has_unknown_zone: bool,
     pub(super) policy: Policy,
 }
 

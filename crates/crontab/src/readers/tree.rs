@@ -1,7 +1,7 @@
 //! The values that the readers work on: their text, their offset and whether spreading may edit them.
 
 use std::ops::Range;
-use std::rc::Rc;
+use std::sync::Arc;
 
 #[derive(Clone, Debug)]
 pub(super) enum Kind {
@@ -15,8 +15,8 @@ pub(super) enum Kind {
     Unquoted,
     Null,
     /// Items, with empty keys.
-    List(Rc<[(String, Node)]>),
-    Map(Rc<[(String, Node)]>),
+    List(Arc<[(String, Node)]>),
+    Map(Arc<[(String, Node)]>),
 }
 
 #[derive(Clone, Debug)]
@@ -24,6 +24,8 @@ pub(super) struct Node {
     pub(super) offset: usize,
     pub(super) text: String,
     pub(super) kind: Kind,
+    /// Whether it is YAML in quotes or in a block, and so a string even if it reads like `false` or `0`.
+    pub(super) is_quoted: bool,
 }
 
 /// The keys and nodes from a document's root to one of its nodes.
@@ -39,7 +41,7 @@ pub(super) fn is_key(key: &str, expected: &str) -> bool {
 
 impl Node {
     pub(super) fn new(offset: usize, text: &str, kind: Kind) -> Self {
-        Node { offset, text: text.to_owned(), kind }
+        Node { offset, text: text.to_owned(), kind, is_quoted: false }
     }
 
     pub(super) fn map(offset: usize, members: Vec<(String, Node)>) -> Self {

@@ -29,6 +29,9 @@ pub fn diagnostic(diagnostic: &Diagnostic, language: Language) -> String {
         "no_user" if diagnostic.arguments.contains_key("user") => {
             MESSAGES.format(language, "user_or_program", &arguments)
         }
+        code if diagnostic.arguments.contains_key("source") => {
+            MESSAGES.format(language, &format!("chart.{code}"), &arguments)
+        }
         code => MESSAGES.format(language, &format!("code.{code}"), &arguments),
     };
     match diagnostic.arguments.get("fix") {

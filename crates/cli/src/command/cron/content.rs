@@ -138,8 +138,9 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, charts: &mut Charts, context
     let has = |words: &[&str]| code_lines(&text).any(|line| words.iter().any(|it| line.contains(it)));
     let unread = || if mentions_schedule(name, &text) { Content::Unsupported } else { Content::Unrelated };
     let chart = charts.of_values(name, context);
+    let is_for_cron_jobs = chart.as_ref().is_some_and(|it| it.has_cron_jobs());
     let is_candidate = match kind {
-        Kind::Structured if chart.as_ref().is_some_and(|it| it.has_cron_jobs()) => true,
+        Kind::Structured if is_for_cron_jobs => true,
         Kind::Schedule => !text.trim().is_empty(),
         Kind::Structured => has(&["cron", "Cron", "schedul", "Schedul", "pollSCM"]),
         Kind::Text => name.contains("cron") || has(&[" * ", "\t*\t"]),
@@ -163,7 +164,11 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, charts: &mut Charts, context
     let is_broken =
         file.diagnostics.iter().any(|it| it.severity == Severity::Error && it.code != "unrecognized_format");
     let is_template = || has_code("template") || has_code("template_line") || has(&["{{", "{%", "<%"]);
+    let is_yaml = name.rsplit_once('.').is_some_and(|(_, extension)| matches!(extension, "yml" | "yaml"));
+    let hides_schedule = || is_for_cron_jobs || (!is_template() && mentions_schedule(name, &text));
     let is_schedule = match kind {
+        // Only the analyzer's report says where the syntax error is.
+        Kind::Structured if is_yaml && has_code("yaml_syntax") && hides_schedule() => true,
         _ if file.system == "cron" && only_quotes_crontab(file, kind) => false,
         Kind::Structured
             if has_code("assumed_system")

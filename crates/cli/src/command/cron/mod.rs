@@ -61,6 +61,7 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     options.unread_files = unread;
     let chart_of = |it: &Source| Some((it.name.clone(), charts.of_values(&it.name, context)?));
     project.charts = sources.iter().filter_map(chart_of).collect();
+    project.charts.extend(charts.by_template());
     let inputs: Vec<_> = sources.iter().map(Source::input).collect();
     // A host that has no local zone runs on UTC.
     let zones = |name: &str, from, to| {

@@ -1,175 +1,146 @@
-//! Reads the jobs in a Helm chart's values: only what a template certainly renders is a schedule or a setting.
+//! Turns a schedule, and the `CronJob` objects that may be rendered with it, into one job.
 
-use super::helm_values::{Iteration, Outcome, Truth, Values};
-use super::settings::{Scope, Settings};
-use super::tree::{self, Node};
-use super::{Output, detect, expression, kubernetes};
+use super::rendering::Rendering;
+use super::values::{Outcome, Source, Truth, Values};
 use crate::diagnostic::Diagnostic;
-use crate::helm::{Condition, CronJobTemplate, Field, HelmChart, SETTING_KEYS};
-use crate::system::System;
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use crate::helm::SETTING_KEYS;
+use crate::readers::settings::{Scope, Settings, default_value};
+use crate::readers::tree::{Kind, Node};
+use crate::readers::{Output, expression, kubernetes};
 
-/// Nested loops multiply, so the iterations for one file are limited. A schedule beyond them is reported as not checked.
-const MAX_ITERATIONS: usize = 50_000;
-
-/// One rendering of a `CronJob`'s template.
-#[derive(Clone)]
-struct Rendering<'a> {
-    template: &'a CronJobTemplate,
-    iteration: Iteration,
+/// What a `CronJob` has for one setting.
+enum Setting<'a> {
+    Unset,
+    Known(Outcome<'a>),
+    /// With a value of the file that it may be.
+    Unknown(Option<&'a Node>),
 }
 
-/// A value of the file that is the whole value of a field.
-struct Printed<'a> {
-    /// Whether the field has this value, if the `CronJob` is rendered.
-    truth: Truth,
-    keys: Vec<String>,
-    node: &'a Node,
+/// The `CronJob` objects that may have one schedule.
+#[derive(Default)]
+pub(super) struct Job<'a> {
+    /// Whether one of them has it as its whole schedule whenever it is rendered. Otherwise the text may be no schedule.
+    pub(super) is_traced: bool,
+    renderings: Vec<Rendering<'a>>,
 }
 
-/// `is_complete` is whether `root` has the chart's default values.
-pub(super) fn read(root: &Node, chart: &HelmChart, is_complete: bool, out: &mut Output) {
-    let values = Values::new(root, is_complete);
-    // A value that several `CronJob` objects share is one job, with the settings of the first that is rendered.
-    let mut jobs: BTreeMap<Vec<String>, (Truth, &Node, Rendering)> = BTreeMap::new();
-    for rendering in renderings(chart, &values) {
-        let is_rendered = rendering.is_rendered(&values);
-        for Printed { truth, keys, node } in rendering.printed("schedule", &values) {
-            let is_expression = detect::is_expression(&node.text) || detect::lacks_field(&node.text);
-            if !is_expression || chart.other_schedules.contains(&keys) {
-                continue;
-            }
-            if truth == Truth::Yes && jobs.get(&keys).is_none_or(|it| it.0 < is_rendered) {
-                jobs.insert(keys, (is_rendered, node, rendering.clone()));
-            } else if truth == Truth::No && expression::is_valid_for(&node.text, System::Kubernetes) {
-                // A fallback that is not used leaves nothing to check.
-                out.claim(node, System::Kubernetes);
-            }
-        }
+impl<'a> Job<'a> {
+    pub(super) fn add(&mut self, rendering: &Rendering<'a>, has_schedule: Truth) {
+        self.is_traced |= has_schedule == Truth::Yes;
+        let mut rendering = rendering.clone();
+        rendering.is_rendered = rendering.is_rendered.min(has_schedule);
+        self.renderings.push(rendering);
     }
-    let mut jobs: Vec<_> = jobs.into_iter().collect();
-    jobs.sort_by_key(|(_, (_, node, _))| node.offset);
-    for (keys, (is_rendered, schedule, rendering)) in jobs {
-        if out.is_full() {
-            return;
-        }
-        let first = out.diagnostics.len();
-        let mut settings = Settings::default();
-        if is_rendered == Truth::No {
-            settings.policy.is_suspended = true;
-        } else {
-            let spec = rendering.spec(&values, out);
-            settings = kubernetes::read_settings(Scope { root, map: &spec }, out);
-            settings.policy.is_suspended |= rendering.suspends_job(&values);
-        }
-        kubernetes::read_schedule(schedule, Settings { name: name(&keys, &values), ..settings }, out);
-        // The values that turn the `CronJob` off may give its schedule to another scheduler.
-        if is_rendered == Truth::No && expression::is_valid_somewhere(&schedule.text) {
-            for problem in out.diagnostics[first..].iter_mut().filter(|it| it.is_problem()) {
-                *problem = problem.clone().doubt();
-            }
-        }
+
+    pub(super) fn is_unused(&self) -> bool {
+        self.renderings.iter().all(|it| it.is_rendered == Truth::No)
     }
 }
 
-/// Each iteration of each template whose schedule the file may have.
-fn renderings<'a>(chart: &'a HelmChart, values: &Values<'a>) -> Vec<Rendering<'a>> {
-    let indexes: BTreeSet<_> = values.nodes.keys().filter_map(|it| chart.readers.get(it)).flatten().collect();
-    let mut renderings = Vec::new();
-    for template in indexes.into_iter().map(|it| &chart.cron_jobs[*it]) {
-        let mut iterations = vec![Iteration::new()];
-        for condition in &template.conditions {
-            let Condition::Each(id, collection) = &**condition else { continue };
-            let inner = |outer: Iteration| {
-                let keys = values.item_keys(collection, &outer);
-                if keys.is_empty() {
-                    return vec![outer];
-                }
-                keys.into_iter().map(|key| outer.clone().into_iter().chain([(*id, key)]).collect()).collect()
-            };
-            let room = MAX_ITERATIONS.saturating_sub(renderings.len());
-            iterations = iterations.into_iter().flat_map(inner).take(room).collect();
-        }
-        renderings.extend(iterations.into_iter().map(|iteration| Rendering { template, iteration }));
-    }
-    renderings
+/// A schedule that is not written at `offset`, with a note that says so.
+pub(super) fn default_schedule(offset: usize, text: &str, out: &mut Output) -> Node {
+    default_value(&Node::new(offset, "schedule", Kind::Dynamic), text, out)
 }
 
-/// The name of the map that has the schedule, and the schedule's key unless that is `schedule`.
-fn name(keys: &[String], values: &Values) -> String {
-    let path: Vec<_> =
-        (0..=keys.len()).filter_map(|length| values.nodes.get(&keys[..length]).copied()).collect();
-    let [parents @ .., (key, _)] = &path[..] else { return String::new() };
-    let label = if tree::is_key(key, "schedule") { "" } else { key };
-    let parent = tree::name(parents);
-    let separator = if parent.is_empty() || label.is_empty() { "" } else { "." };
-    format!("{parent}{separator}{label}")
+pub(super) fn read<'a>(schedule: &Node, name: String, job: &Job<'a>, values: &Values<'a>, out: &mut Output) {
+    let first_diagnostic = out.diagnostics.len();
+    let possible: Vec<_> = job.renderings.iter().filter(|it| it.is_rendered != Truth::No).collect();
+    let is_certain = possible.iter().any(|it| it.is_rendered == Truth::Yes);
+    let mut settings = Settings { has_unknown_zone: true, ..Settings::default() };
+    if possible.is_empty() {
+        settings.policy.is_suspended = true;
+    } else {
+        settings = read_settings(schedule, &possible, values, out);
+    }
+    settings.policy.may_be_unused = !is_certain;
+    let is_active = !settings.policy.is_suspended;
+
+    let (first_of_schedule, earlier_jobs) = (out.diagnostics.len(), out.entries.len());
+    kubernetes::read_schedule(schedule, Settings { name, ..settings }, out);
+    if !is_certain {
+        // The values that turn the `CronJob` off may give its schedule and settings to another scheduler.
+        let may_suit_another = expression::is_valid_somewhere(&schedule.text);
+        let end = if may_suit_another { out.diagnostics.len() } else { first_of_schedule };
+        for problem in out.diagnostics[first_diagnostic..end].iter_mut().filter(|it| it.is_problem()) {
+            *problem = problem.clone().doubt();
+        }
+    }
+
+    let is_counted = is_active && out.entries.len() > earlier_jobs;
+    if is_counted && !is_certain {
+        out.report(schedule.offset, Diagnostic::warning("conditional").traced());
+    }
+    let is_shared = possible.len() > 1 || possible.iter().any(|it| it.may_repeat());
+    if is_counted && is_shared {
+        out.report(schedule.offset, Diagnostic::warning("counted_once").advisory());
+    }
 }
 
-impl<'a> Rendering<'a> {
-    fn is_rendered(&self, values: &Values<'a>) -> Truth {
-        self.template
-            .conditions
-            .iter()
-            .map(|it| values.holds(it, &self.iteration))
-            .min()
-            .unwrap_or(Truth::Yes)
-    }
-
-    /// What the spec may have under a key, each with whether it is the whole value.
-    fn outcomes(&self, key: &str, values: &Values<'a>) -> Vec<(Truth, Outcome<'a>)> {
-        let fields = self.template.fields.iter().filter(|it| it.key == key);
-        fields.flat_map(|it| self.outcomes_of_field(it, values)).collect()
-    }
-
-    fn outcomes_of_field(&self, field: &'a Field, values: &Values<'a>) -> Vec<(Truth, Outcome<'a>)> {
-        let mut outcomes = Vec::new();
-        for piece in &field.pieces {
-            let is_own =
-                |it: &&Arc<Condition>| !self.template.conditions.iter().any(|outer| Arc::ptr_eq(it, outer));
-            let own_conditions = piece.conditions.iter().filter(is_own);
-            let is_printed =
-                own_conditions.map(|it| values.holds(it, &self.iteration)).min().unwrap_or(Truth::Yes);
-            for (truth, outcome) in values.outcomes(&piece.expression, &self.iteration) {
-                outcomes.push((truth.min(is_printed), outcome));
+/// Applies the settings that all renderings certainly have, and reports the others as unknown.
+fn read_settings<'a>(
+    schedule: &Node,
+    renderings: &[&Rendering<'a>],
+    values: &Values<'a>,
+    out: &mut Output,
+) -> Settings {
+    let (mut members, mut untraced_keys, mut has_unknown_zone) = (Vec::new(), Vec::new(), false);
+    for key in SETTING_KEYS {
+        let setting = renderings.iter().map(|it| Setting::of(it, key, values)).reduce(Setting::common);
+        has_unknown_zone |= key == "timeZone" && matches!(setting, Some(Setting::Unknown(_)));
+        match setting {
+            None | Some(Setting::Unset) => {}
+            Some(Setting::Known(outcome)) => {
+                // A value from another file is reported at the schedule.
+                let offset = own_node(&outcome).unwrap_or(schedule).offset;
+                let text = outcome.text().unwrap_or_default();
+                members.push((key.to_owned(), Node::new(offset, text, Kind::Literal)));
             }
+            Some(Setting::Unknown(Some(node))) => out.report(node.offset, unknown(key, &node.text)),
+            Some(Setting::Unknown(None)) => untraced_keys.push(key),
         }
-        // Beside anything else, a value may be only a part of the field.
-        let is_alone = outcomes.iter().filter(|it| it.0 != Truth::No).count() == 1;
-        let at_most = if is_alone { Truth::Yes } else { Truth::Unknown };
-        outcomes.into_iter().map(|(truth, outcome)| (truth.min(at_most), outcome)).collect()
+    }
+    if !untraced_keys.is_empty() {
+        out.report(schedule.offset, unknown(&untraced_keys.join(", "), ""));
+    }
+    let spec = Node::map(schedule.offset, members);
+    let settings = kubernetes::read_settings(Scope { root: &spec, map: &spec }, out);
+    // That reader takes a placeholder for unknown too.
+    Settings { has_unknown_zone: has_unknown_zone || spec.get("timezone").is_some(), ..settings }
+}
+
+fn unknown(setting: &str, value: &str) -> Diagnostic {
+    Diagnostic::not_applied(setting, value).traced().doubt()
+}
+
+fn own_node<'a>(outcome: &Outcome<'a>) -> Option<&'a Node> {
+    match outcome.source {
+        Source::Own(_, node) => Some(node),
+        _ => None,
+    }
+}
+
+impl<'a> Setting<'a> {
+    fn of(rendering: &Rendering<'a>, key: &str, values: &Values<'a>) -> Self {
+        let mut possible = rendering.outcomes(key, values);
+        possible.retain(|it| it.truth != Truth::No && it.text() != Some(""));
+        // A spec has each key once, so a certain value excludes the others.
+        let certain = possible.iter().rfind(|it| it.truth == Truth::Yes && it.text().is_some());
+        match certain {
+            Some(outcome) => Setting::Known(outcome.clone()),
+            None if possible.is_empty() => Setting::Unset,
+            None => Setting::Unknown(possible.iter().find_map(own_node)),
+        }
     }
 
-    /// The values of the file that the spec may have under a key.
-    fn printed(&self, key: &str, values: &Values<'a>) -> Vec<Printed<'a>> {
-        let printed = self.outcomes(key, values).into_iter().filter_map(|(truth, outcome)| match outcome {
-            Outcome::Value(keys, node) => Some(Printed { truth, keys, node }),
-            _ => None,
-        });
-        printed.collect()
-    }
-
-    /// Whether the template itself writes `suspend: true`, as with `not .Values.enabled`.
-    fn suspends_job(&self, values: &Values<'a>) -> bool {
-        self.outcomes("suspend", values).iter().any(|it| matches!(it, (Truth::Yes, Outcome::Literal("true"))))
-    }
-
-    /// The settings that certainly come from the file. Reports those that only may.
-    fn spec(&self, values: &Values<'a>, out: &mut Output) -> Node {
-        let mut members = Vec::new();
-        for key in SETTING_KEYS {
-            for Printed { truth, node, .. } in self.printed(key, values) {
-                match truth {
-                    _ if node.literal() == Some("") => {}
-                    Truth::Yes => members.push((key.to_owned(), node.clone())),
-                    Truth::Unknown => {
-                        out.report(node.offset, Diagnostic::not_applied(key, &node.text).doubt());
-                    }
-                    Truth::No => {}
-                }
+    /// The setting of a job that stands for two `CronJob` objects.
+    fn common(self, other: Self) -> Self {
+        match (self, other) {
+            (Setting::Unset, Setting::Unset) => Setting::Unset,
+            (Setting::Known(first), Setting::Known(second)) if first.text() == second.text() => {
+                Setting::Known(first)
             }
+            (Setting::Unknown(node), _) | (_, Setting::Unknown(node)) => Setting::Unknown(node),
+            _ => Setting::Unknown(None),
         }
-        Node::map(0, members)
     }
 }
