@@ -69,8 +69,6 @@ export interface LabEvents {
   /**
    * `failed`, `crashed`, or what is not there: `unknown_lab`, `unknown_level`, `link_broken` …
    * `file` names a lab file that did not load. `invalid_exercise` has the path of the `field` at fault, and a `message` in the lab's language.
-   *
-   * Upgrading from `3fad54b`: `code` is any string; narrow it with `code === 'failed' || code === 'crashed'`.
    */
   'dlq-lab-error': CustomEvent<{ code: string; link: string; file?: string; field?: string; message?: string }>;
 }

@@ -6,7 +6,6 @@ use crate::world::{MAX_COUNT, State};
 use serde::{Deserialize, Serialize};
 
 /// The outcome of a run so far.
-#[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: also match `Held` and `Unapproved`.")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]

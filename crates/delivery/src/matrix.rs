@@ -103,7 +103,6 @@ pub fn runs(strategy: &Strategy, faults: FaultModel) -> Cell {
 }
 
 /// A fault budget: which faults may happen and how often, at any point in a run.
-#[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: end a literal with `..Within::default()`.")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(default, deny_unknown_fields)]

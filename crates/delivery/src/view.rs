@@ -221,8 +221,6 @@ pub struct ScreenView {
 /// The views of a learner's session.
 pub trait Views {
     /// Returns everything that the page shows, given the last action's result.
-    ///
-    /// Upgrading from `3fad54b`: an implementation of your own must add this method; delegate to the session.
     fn screen(&self, answer: Option<Answer>) -> ScreenView;
 
     /// Returns every state in the history, in creation order.

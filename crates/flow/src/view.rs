@@ -112,7 +112,6 @@ pub struct InterventionView {
     /// Milliseconds from the start.
     pub at: u32,
     /// The action.
-    #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub deed: InterventionName,
     /// The action's values, in the order in which a link encodes them.
     pub numbers: Vec<u32>,
@@ -206,7 +205,6 @@ impl Views for Session {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct SettingFaultView {
     /// The kind of error.
-    #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub code: SettingProblem,
     /// The parameter, if the error concerns one.
     #[cfg_attr(feature = "types", ts(type = "Parameter | null"))]

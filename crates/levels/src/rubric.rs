@@ -79,7 +79,6 @@ impl RubricName {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RubricPoint {
     /// The requirement that was checked.
-    #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub name: RubricName,
     /// Whether the note meets the requirement.
     pub met: bool,

@@ -117,8 +117,6 @@ pub struct PreviewView {
 /// Builds the UI's views of a [`Session`].
 pub trait SessionViews {
     /// Returns everything that the UI shows at the current step. The page's `options` are included in the link.
-    ///
-    /// Upgrading from release `3fad54b`: your own implementation of this trait must add this method; delegate to the session.
     fn screen(&self, options: &str, with_previews: bool) -> ScreenView;
 
     /// Lists every step of the history, in creation order.

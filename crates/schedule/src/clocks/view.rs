@@ -274,8 +274,6 @@ pub struct ScreenView {
 /// The views of a session.
 pub trait Views {
     /// Builds the whole screen. `answer` is the result of the last action.
-    ///
-    /// Upgrading from `3fad54b`: an implementation of your own must add this method; delegate to the session.
     fn screen(&self, answer: Option<Answer>) -> ScreenView;
 
     /// Every state in the history, in creation order.

@@ -59,7 +59,6 @@ pub struct InterventionView {
     /// Seconds from midnight.
     pub at: u32,
     /// The kind of fault.
-    #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub fault: FaultName,
     /// The affected replica; null for a lease store outage.
     pub replica: Option<u32>,
