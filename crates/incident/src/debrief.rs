@@ -98,10 +98,10 @@ pub struct Debrief {
     /// After a failure, the replay that can still be passed.
     #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub(crate) second_chance: Option<SecondChance>,
-    /// Every cause of a failure, starting with the one behind the worst finding. The entries can change in any release.
+    /// Every cause of a failure, starting with the one behind the worst finding.
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<FailureCause>>", optional))]
     pub(crate) causes: Vec<FailureCause>,
-    /// After a pass, the mistakes that missed too little work to fail it. The entries can change in any release.
+    /// After a pass, the mistakes that missed too little work to fail it.
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<Mistake>>", optional))]
     pub(crate) tolerated: Vec<Mistake>,
     /// How the run went.
@@ -130,19 +130,19 @@ pub struct Debrief {
     pub complications: Vec<Complication>,
     /// What was hidden. For agent runs, it concerns the last write.
     pub truth: Vec<Truth>,
-    /// The operations by what came of them. The rows can change in any release.
+    /// The operations by what came of them.
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<Fate>>", optional))]
     pub(crate) fates: Vec<Fate>,
-    /// The rows of the page's table, which add up to the screen's counts. They can change in any release.
+    /// The rows of the page's table, which add up to the screen's counts.
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<MessageRow>>", optional))]
     pub(crate) message_rows: Vec<MessageRow>,
     /// The operations that had taken effect, but have no row in the provider's report.
     #[cfg_attr(feature = "types", ts(as = "Option<u32>", optional))]
     pub(crate) unreported: u32,
-    /// The calls that the report does not cover, if there are any. It can change in any release.
+    /// The calls that the report does not cover, if there are any.
     #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub(crate) report_gap: Option<ReportGap>,
-    /// Where the operations that are still waiting are. It can change in any release.
+    /// Where the operations that are still waiting are.
     #[cfg_attr(feature = "types", ts(as = "Option<Shortfall>", optional))]
     pub(crate) shortfall: Shortfall,
 }

@@ -83,7 +83,7 @@ impl Console<'_> {
     }
 }
 
-/// The messages that "Send the rest" draws from. It can change in any release.
+/// The messages that "Send the rest" draws from.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub(crate) struct RestSource {
@@ -142,7 +142,7 @@ pub struct Screen {
     pub(crate) first_exception: Option<&'static str>,
     /// How many messages reach the DLQ per minute.
     pub new_failures_per_minute: u32,
-    /// The same for each error. The entries can change in any release.
+    /// The same for each error.
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<NewFailures>>", optional))]
     pub(crate) new_failures: Vec<NewFailures>,
     /// The minutes from the alert until nothing was broken any more; none while something is.
@@ -191,7 +191,7 @@ pub struct Screen {
     pub provider: Provider,
     /// The latest redrive.
     pub progress: Option<Progress>,
-    /// Set if some of its messages failed with an error. It can change in any release.
+    /// Set if some of its messages failed with an error.
     #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub(crate) redrive_failures: Option<RedriveFailures>,
     /// The lowest rate at which the calls of any redrive have timed out.

@@ -138,9 +138,9 @@ export type Debrief = {
   replay: string | null;
   /** After a failure, the replay that can still be passed. */
   second_chance?: SecondChance | null;
-  /** Every cause of a failure, starting with the one behind the worst finding. The entries can change in any release. */
+  /** Every cause of a failure, starting with the one behind the worst finding. */
   causes?: Array<FailureCause>;
-  /** After a pass, the mistakes that missed too little work to fail it. The entries can change in any release. */
+  /** After a pass, the mistakes that missed too little work to fail it. */
   tolerated?: Array<FirstMistake>;
   /** How the run went. */
   score: Score;
@@ -166,15 +166,15 @@ export type Debrief = {
   complications: Array<Complication>;
   /** What was hidden. For agent runs, it concerns the last write. */
   truth: Array<Truth>;
-  /** The operations by what came of them. The rows can change in any release. */
+  /** The operations by what came of them. */
   fates?: Array<Fate>;
-  /** The rows of the page's table, which add up to the screen's counts. They can change in any release. */
+  /** The rows of the page's table, which add up to the screen's counts. */
   message_rows?: Array<MessageRow>;
   /** The operations that had taken effect, but have no row in the provider's report. */
   unreported?: number;
-  /** The calls that the report does not cover, if there are any. It can change in any release. */
+  /** The calls that the report does not cover, if there are any. */
   report_gap?: ReportGap | null;
-  /** Where the operations that are still waiting are. It can change in any release. */
+  /** Where the operations that are still waiting are. */
   shortfall?: Shortfall;
 };
 
@@ -359,7 +359,7 @@ export type ReportGap = {
   last: string;
 };
 
-/** The messages that "Send the rest" draws from. It can change in any release. */
+/** The messages that "Send the rest" draws from. */
 export type RestSource = {
   /** Their rows in the table. Evidence may have split them since the canary. */
   groups: Array<GroupKey>;
@@ -416,7 +416,7 @@ export type Screen = {
   first_exception?: string | null;
   /** How many messages reach the DLQ per minute. */
   new_failures_per_minute: number;
-  /** The same for each error. The entries can change in any release. */
+  /** The same for each error. */
   new_failures?: Array<NewFailures>;
   /** The minutes from the alert until nothing was broken any more; none while something is. */
   stopped_after: number | null;
@@ -460,7 +460,7 @@ export type Screen = {
   provider: Provider;
   /** The latest redrive. */
   progress: Progress | null;
-  /** Set if some of its messages failed with an error. It can change in any release. */
+  /** Set if some of its messages failed with an error. */
   redrive_failures?: RedriveFailures | null;
   /** The lowest rate at which the calls of any redrive have timed out. */
   failed_rate?: number | null;
