@@ -13,6 +13,8 @@ export const REGENERATE = 'PIN=1 cargo xtask test --page reference.spec';
 /** An attribute, event or custom property in `custom-elements.json`. */
 interface Entry {
   name: string;
+  /** An attribute's property. */
+  fieldName?: string;
   description: string;
   type?: { text: string };
   default?: string;
@@ -65,7 +67,7 @@ function eventRow({ name, type, description }: Entry): Row {
 function propertyRows(types: string, attributes: Entry[]): Row[] {
   return nodesOf(types)
     .filter(ts.isPropertyDeclaration)
-    .filter((property) => !attributes.some(({ name }) => name === property.name.getText()))
+    .filter((property) => !attributes.some(({ fieldName }) => fieldName === property.name.getText()))
     .map((property) => [code(property.name.getText()), code(property.type?.getText()), summary(property)]);
 }
 
@@ -130,7 +132,7 @@ ${table(['Attribute', 'Type', 'Description'], attributes.map(attributeRow))}
 
 ## Properties
 
-Each attribute is also a property, and \`focus()\` moves the focus to the lab's controls. These properties are read-only:
+Each attribute is also a property that you can set, such as \`selfStudy\` for \`self-study\`. \`focus()\` moves the focus to the lab's controls. These properties are read-only:
 
 ${table(['Property', 'Type', 'Description'], propertyRows(readTemplate(root, 'dlq-lab.d.ts'), attributes))}
 
