@@ -68,6 +68,14 @@ fn a_zone_that_is_not_rendered_does_not_apply() {
 }
 
 #[test]
+fn a_setting_that_is_rendered_as_null_is_not_set() {
+    let settings = "timeZone: {{ .Values.tz | default \"null\" }}\nconcurrencyPolicy: ~";
+    for directory in charts_with("", settings) {
+        assert_eq!(zones(&directory), json!([null]));
+    }
+}
+
+#[test]
 fn a_setting_that_cannot_be_traced_is_unknown() {
     for (values, settings) in [
         ("", "timeZone: {{ printf \"%s/%s\" \"Asia\" \"Tokyo\" }}"),

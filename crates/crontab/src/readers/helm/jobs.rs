@@ -122,7 +122,8 @@ fn own_node<'a>(outcome: &Outcome<'a>) -> Option<&'a Node> {
 impl<'a> Setting<'a> {
     fn of(rendering: &Rendering<'a>, key: &str, values: &Values<'a>) -> Self {
         let mut possible = rendering.outcomes(key, values);
-        possible.retain(|it| it.truth != Truth::No && it.text() != Some(""));
+        let is_null = |it: &Outcome| matches!(it.text(), Some("" | "~" | "null" | "Null" | "NULL"));
+        possible.retain(|it| it.truth != Truth::No && !is_null(it));
         // A spec has each key once, so a certain value excludes the others.
         let certain = possible.iter().rfind(|it| it.truth == Truth::Yes && it.text().is_some());
         match certain {
