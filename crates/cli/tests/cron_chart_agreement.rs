@@ -68,6 +68,21 @@ fn a_zone_that_is_not_rendered_does_not_apply() {
 }
 
 #[test]
+fn a_job_that_is_off_has_the_settings_that_it_would_be_rendered_with() {
+    let job_with = |values: &str, zone: &str| {
+        let spec = format!("{SCHEDULE}\nconcurrencyPolicy: Forbid\ntimeZone: {zone}");
+        chart(&format!("{AT}enabled: false\n{values}"), "{{- if .Values.enabled }}", &spec)
+    };
+    let job = &jobs(&job_with("tz: Asia/Tokyo\n", "{{ .Values.tz }}"))[0];
+    assert_eq!(
+        json!([job["suspended"], job["zone"], job["concurrency"]]),
+        json!([true, "Asia/Tokyo", "forbid"])
+    );
+    assert_prints(&job_with("", "{{ printf \"Asia/%s\" \"Tokyo\" }}"), ".", 0, "[not_applied]");
+    assert_doubt(&job_with("tz: GMT+7\n", "{{ .Values.tz }}"), "values.yaml", "offset_zone");
+}
+
+#[test]
 fn a_setting_that_is_rendered_as_null_is_not_set() {
     let settings = "timeZone: {{ .Values.tz | default \"null\" }}\nconcurrencyPolicy: ~";
     for directory in charts_with("", settings) {

@@ -46,12 +46,11 @@ pub(super) fn read<'a>(schedule: &Node, name: String, job: &Job<'a>, values: &Va
     let first_diagnostic = out.diagnostics.len();
     let possible: Vec<_> = job.renderings.iter().filter(|it| it.is_rendered != Truth::No).collect();
     let is_certain = possible.iter().any(|it| it.is_rendered == Truth::Yes);
-    let mut settings = Settings { has_unknown_zone: true, ..Settings::default() };
-    if possible.is_empty() {
-        settings.policy.is_suspended = true;
-    } else {
-        settings = read_settings(schedule, &possible, values, out);
-    }
+    let is_off = possible.is_empty();
+    // A job that is off has the settings that it would be rendered with.
+    let described = if is_off { job.renderings.iter().collect() } else { possible.clone() };
+    let mut settings = read_settings(schedule, &described, values, out);
+    settings.policy.is_suspended |= is_off;
     settings.policy.may_be_unused = !is_certain;
     let is_active = !settings.policy.is_suspended;
 
