@@ -164,6 +164,100 @@ test.describe('when a script scrolls while labs grow', () => {
   });
 });
 
+test.describe('when labs shrink by more than the rest of the page', () => {
+  const { height } = windows.laptop;
+  test.use({ viewport: windows.laptop });
+  const tallLabs = (head = ''): string => `${loaderSnippet(FOLDER)}<style>.tall dlq-lab { display: block; height: 1500px } ${head}</style>`;
+  const chapter = `<div class="tall">${snippets('documentation')}</div>`;
+
+  /** A lab measures itself as it opens, so the browser stops at the page's new end before it reports the resize. */
+  const shrinkLabs = (page: Page): Promise<void> =>
+    page.locator('.tall').evaluate(async (labs) => {
+      labs.classList.remove('tall');
+      labs.getBoundingClientRect();
+      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    });
+
+  for (const windowsBelow of [1.2, 2, 3]) {
+    test(`a linked heading ${windowsBelow} windows from the end stays in view`, async ({ page, elsewhere }) => {
+      await withoutScrollAnchoring(page);
+      await page.goto(await publish(elsewhere, { head: tallLabs(), chapter, rest: text(height * windowsBelow) }));
+      await page.getByRole('link', { name: links.heading }).click();
+      await expectHeadingInView(page, 'main > h2');
+      await shrinkLabs(page);
+      await expectHeadingInView(page, 'main > h2');
+    });
+  }
+
+  test('so does one that a link on the same page leads to', async ({ page, elsewhere }) => {
+    await withoutScrollAnchoring(page);
+    await page.goto(`${await publish(elsewhere, { head: tallLabs(), chapter, rest: text(height * 2) })}chapter`);
+    await whole(page);
+    await page.keyboard.press('Shift');
+    await page.evaluate(`new Promise((resolve) => { addEventListener('scrollend', resolve); location.hash = '${HEADING}' })`);
+    await shrinkLabs(page);
+    await expectHeadingInView(page, 'main > h2');
+  });
+
+  for (const behavior of ['auto', 'smooth']) {
+    test(`a reader who scrolled a little before the script arrived is not brought back (${behavior})`, async ({ page, elsewhere }) => {
+      await withoutScrollAnchoring(page);
+      const head = tallLabs(`html { scroll-behavior: ${behavior} }`);
+      await page.goto(await publish(elsewhere, { head, chapter, rest: text(height * 2) }));
+      await page.route('**/dlq-lab.js', async (route) => {
+        await page.waitForFunction(() => Math.round(document.querySelector('h2')?.getBoundingClientRect().top ?? 0) === 72);
+        await page.evaluate(() => scrollBy({ top: 300, behavior: 'instant' }));
+        await route.continue();
+      });
+      await page.getByRole('link', { name: links.heading }).click();
+      await whole(page);
+      await shrinkLabs(page);
+      await expect(page.locator('main > h2')).not.toBeInViewport();
+    });
+  }
+});
+
+test.describe('after a reload, which restores an offset before the labs have their heights', () => {
+  test.use({ viewport: windows.phone });
+
+  /** A page without a router, whose snippets reserve `reserved` pixels each. */
+  async function openHeading(page: Page, elsewhere: Elsewhere, reserved: number, rest: number): Promise<void> {
+    const files = Object.fromEntries(FILES.map((file) => [FOLDER + file, built(file)]));
+    const labs = snippets('documentation').replace(/height="\d+"/g, `height="${reserved}"`);
+    const chapter = hostPage(`${loaderSnippet(FOLDER)}<main>${text(1000)}${labs}<h2 id="end">End</h2>${text(rest)}</main>`);
+    await page.goto(`${await elsewhere.serve({ ...files, '/': chapter })}/#end`);
+    await expectHeadingInView(page, 'main > h2');
+  }
+
+  /** The lab's script arrives after the page has loaded, and so after the browser has restored the offset. */
+  async function reload(page: Page): Promise<void> {
+    // Without an anchor, Chromium saves only the offset, as it does in Docusaurus.
+    await page.addStyleTag({ content: 'html, body { overflow-anchor: none }' });
+    await page.route('**/dlq-lab.js', async (route) => {
+      await page.waitForFunction(() => document.readyState === 'complete' && scrollY > 0);
+      await route.continue();
+    });
+    await page.reload();
+    await whole(page);
+  }
+
+  const pages = { 'labs shrink': [1400, 2000], 'labs grow': [200, 3000], 'the page is at first too short': [200, 900] } as const;
+  for (const [when, [reserved, rest]] of Object.entries(pages)) {
+    test(`a linked heading is in view again when ${when}`, async ({ page, elsewhere }) => {
+      await openHeading(page, elsewhere, reserved, rest);
+      await reload(page);
+      await expectHeadingInView(page, 'main > h2');
+    });
+  }
+
+  test('a reader who had scrolled on is not brought back', async ({ page, elsewhere }) => {
+    await openHeading(page, elsewhere, 200, 4000);
+    await page.evaluate(() => scrollBy(0, 400));
+    await reload(page);
+    await expect(page.locator('main > h2')).not.toBeInViewport();
+  });
+});
+
 test('the loader also works as a module', async ({ page, elsewhere }) => {
   await page.goto(await publish(elsewhere, { head: loaderSnippet(FOLDER).replace('defer', 'type="module"') }));
   await expectLabsAfterNavigation(page, 2, () => goHome(page));
@@ -191,7 +285,7 @@ test('with a snippet’s own script too, the lab is downloaded and defined once'
   expect(elsewhere.said).toEqual([]);
 });
 
-test('without the lab’s script, a link comes before the gap, and the next page tries again', async ({ page, elsewhere }) => {
+test('without the lab’s script, the link remains, and the next page tries again', async ({ page, elsewhere }) => {
   await page.goto(await publish(elsewhere));
   await page.route('**/dlq-lab.js', (route) => route.abort(), { times: 1 });
   const failure = page.waitForEvent('pageerror');
@@ -200,4 +294,16 @@ test('without the lab’s script, a link comes before the gap, and the next page
   await expect(page.getByRole('link', { name: 'Open “lifecycle” in DLQ Lab' })).toBeInViewport();
   await goHome(page);
   await expectLabsAfterNavigation(page, 2, () => goHome(page));
+});
+
+test('without the lab’s script, each page’s labs say so, and a linked heading stays in view', async ({ page, elsewhere }) => {
+  await withoutScrollAnchoring(page);
+  await page.route('**/dlq-lab.js', (route) => route.fulfill({ status: 404 }));
+  await page.goto(await publish(elsewhere));
+  for (let visit = 0; visit < 2; visit++) {
+    await page.getByRole('link', { name: links.heading }).click();
+    await expect(page.getByText(`${FOLDER}dlq-lab.js`)).toHaveCount(2);
+    await expect(page.locator('main > h2')).toBeInViewport();
+    await goHome(page);
+  }
 });

@@ -1,142 +1,117 @@
-// Keeps the heading that the page's address names in view while the labs above it change their height.
+// Keeps the heading that the page's address names in view while the labs change their height.
 //
-// A page may have been scrolled before this script ran, by the reader or by a browser that restored its position. So the heading's
-// own position decides: it is brought back only if it would be at the top of the window but for the labs.
-import type { LitElement } from 'lit';
-
-/** The part of the window's height, from its top, in which a link leaves a heading below the page's sticky bars. */
-const TOP_PART = 1 / 3;
-/** In pixels, for rounding. */
-const TOLERANCE = 1;
-const MAX_STICKY_BARS = 3;
+// A browser answers such a change in several ways: it anchors some text, or lets the text move, or stops at the page's new end.
+// None of them moves the page further than the labs have changed. So only a longer move is a scroll, and only a scroll decides
+// whether the heading is kept. That also respects a reader who scrolled without an input event, or before this script ran.
+import { isPlaceOfLink, isShownAtTop, linkedHeading, maxScrollY, scrollBackTo, TOLERANCE, topOf } from './heading-place.ts';
 
 /** The events with which a reader scrolls, or uses a lab. */
 const READER_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'];
+/** In pixels. A picture can gain or lose a line after its lab is ready. */
+const SETTLING = 30;
+/** In pixels: how far from the window's top a link leaves a heading, at most, for a page's sticky bars. */
+const MAX_SCROLL_MARGIN = 150;
 
-/** A router measures a new page either before a lab's first update, or after it. Later on, the two heights are the same. */
-const STAGES = ['connected', 'updated'] as const;
-type Stage = (typeof STAGES)[number];
+interface Position {
+  /** The linked heading, unless the reader has acted since they followed the link. */
+  heading: Element | null;
+  /** Of the heading, in the window. */
+  top: number;
+  scrollY: number;
+}
 
-/** Each connected lab's height when the heading was last known to be in its place. */
-const knownHeights = new Map<Element, Record<Stage, number>>();
+/** Each connected lab's height at the latest resize. */
+const knownHeights = new Map<HTMLElement, number>();
+const loadingLabs = new Set<HTMLElement>();
+/** Where the latest scroll ended, as the page was then. */
+let latestScroll = { offset: 0, isAtEnd: false };
+/** Undefined on a router's new page, which has yet to be scrolled to its heading. */
+let knownPosition: Position | undefined;
+/** The linked heading, if the latest scroll ended at it. */
+let keptHeading: Element | null = null;
+/** How far from the heading a smooth scroll may end, because the labs have changed since it started. */
+let smoothScrollError = 0;
 /** The page's address at the reader's latest input. A link that they follow changes it. */
 let addressAtInput: string | undefined;
-/** The linked heading, if it was in its place at the latest scroll event or resize. */
-let placedHeading: Element | null = null;
 let resizes: ResizeObserver | undefined;
-
-const heightOf = (lab: Element): number => lab.getBoundingClientRect().height;
 
 const scrollsSmoothly = (): boolean => getComputedStyle(document.documentElement).scrollBehavior === 'smooth';
 
-function linkedHeading(): Element | null {
-  const name = location.hash.slice(1);
-  if (!name) return null;
-  try {
-    return document.getElementById(name) ?? document.getElementById(decodeURIComponent(name));
-  } catch {
-    // The fragment is not percent-encoded text, so it names no element.
-    return null;
-  }
-}
-
-/** How much the labs above and below the heading have grown. It is negative if they have shrunk. */
-function growthAround(heading: Element, stage: Stage): { above: number; below: number } {
-  const growth = { above: 0, below: 0 };
-  for (const [lab, known] of knownHeights) {
-    const isAbove = Boolean(lab.compareDocumentPosition(heading) & Node.DOCUMENT_POSITION_FOLLOWING);
-    growth[isAbove ? 'above' : 'below'] += heightOf(lab) - known[stage];
-  }
-  return growth;
-}
-
-/** Whether a link could have left its heading at `top`, with this much of the page left to scroll. */
-function isPlaceOfLink(top: number, restOfPage: number): boolean {
-  const isInWindow = top >= -TOLERANCE && top < innerHeight;
-  // A heading near the end of a page cannot reach the top.
-  const isPageAtEnd = restOfPage <= TOLERANCE;
-  return isInWindow && (top < innerHeight * TOP_PART || isPageAtEnd);
-}
-
-/** How many pixels of the heading a sticky bar covers. */
-function coveredPart(heading: Element): number {
-  const { left, top } = heading.getBoundingClientRect();
-  const stack = document.elementsFromPoint(left + TOLERANCE, top + TOLERANCE);
-  const others = stack.filter((it) => !it.contains(heading) && !heading.contains(it));
-  const bottoms = others.map((it) => it.getBoundingClientRect().bottom).filter((bottom) => bottom < innerHeight * TOP_PART);
-  return Math.max(0, ...bottoms.map((bottom) => bottom - top));
-}
-
-function scrollBackTo(heading: Element): void {
-  heading.scrollIntoView({ behavior: 'instant' });
-  // Some sites, such as VitePress, leave room for their bars in a script and not with `scroll-margin`.
-  for (let bar = 0; bar < MAX_STICKY_BARS && coveredPart(heading) > 0; bar++) scrollBy({ top: -coveredPart(heading), behavior: 'instant' });
-}
-
-function acceptHeight(lab: Element): void {
-  const height = heightOf(lab);
-  knownHeights.set(lab, { connected: height, updated: height });
-}
-
-function acceptHeights(): void {
-  for (const lab of knownHeights.keys()) acceptHeight(lab);
-}
-
-function headingToKeep(): Element | null {
+function currentPosition(): Position {
   const hasReaderActed = addressAtInput === location.href;
-  return hasReaderActed ? null : linkedHeading();
+  const heading = hasReaderActed ? null : linkedHeading();
+  return { heading, top: heading ? topOf(heading) : 0, scrollY };
 }
 
-/** Whether the heading is where a link leaves it, or would be but for the labs' growth. */
-function isInPlaceButForLabs(heading: Element): boolean {
-  const growths = STAGES.map((stage) => growthAround(heading, stage));
-  const { top } = heading.getBoundingClientRect();
-  const restOfPage = document.documentElement.scrollHeight - scrollY - innerHeight;
-  // A browser with scroll anchoring may already have made up for the labs above.
-  const wasAnchored = growths.some(({ below }) => isPlaceOfLink(top, restOfPage - below));
-  const wasPushed = growths.some(({ above, below }) => isPlaceOfLink(top - above, restOfPage - above - below));
-  return wasAnchored || wasPushed;
-}
-
-function isShownAtTop(heading: Element): boolean {
-  const { top } = heading.getBoundingClientRect();
-  return top >= -TOLERANCE && top < innerHeight * TOP_PART && coveredPart(heading) === 0;
-}
-
-function keepHeading(): void {
-  const heading = headingToKeep();
-  const growths = heading ? STAGES.map((stage) => growthAround(heading, stage)) : [];
-  if (!heading || growths.every(({ above, below }) => above === 0 && below === 0)) {
-    acceptHeights();
-    return;
+/** How far the labs can have moved the page since the latest resize, in either direction. */
+function heightChange(): number {
+  let change = 0;
+  for (const [lab, known] of knownHeights) {
+    // Both the height and the scroll position are rounded.
+    if (lab.offsetHeight !== known) change += Math.abs(lab.offsetHeight - known) + 2 * TOLERANCE;
   }
-  // A smooth scroll may still be on its way to the heading, so the growth counts again when it arrives.
-  if (!isInPlaceButForLabs(heading)) return;
-  // Such a scroll can also be passing the heading, toward where that was before.
-  if (!isShownAtTop(heading) || scrollsSmoothly()) scrollBackTo(heading);
-  acceptHeights();
+  return change;
 }
 
-function notePlace(): void {
-  const heading = headingToKeep();
-  placedHeading = heading && isInPlaceButForLabs(heading) ? heading : null;
+function wasScrolled(before: Position, now: Position, change: number): boolean {
+  const pageMove = Math.abs(now.scrollY - before.scrollY);
+  // Only the heading moves if the text scrolls in a container.
+  const headingMove = now.heading === before.heading ? Math.abs(now.top - before.top) : 0;
+  // The last step of a smooth scroll can be short. It leads down to where the heading was.
+  const hasMovedDown = now.scrollY > before.scrollY && headingMove > TOLERANCE;
+  const isAtFormerPlace = Math.abs(before.top - pageMove) < MAX_SCROLL_MARGIN;
+  const isLastSmoothStep = hasMovedDown && isAtFormerPlace && scrollsSmoothly();
+  return isLastSmoothStep || Math.max(pageMove, headingMove) > change;
 }
 
-/** A smooth scroll is corrected as it arrives. By its end, scroll anchoring may have made up for some labs and not for others. */
+/** Notes a scroll, and undoes what a `change` of the labs' heights has done to a kept heading. */
+function followHeading(change: number): void {
+  const before = knownPosition;
+  const now = currentPosition();
+  const { heading, top } = now;
+  // A router may have measured the heading before the change, and scrolled after it.
+  const error = change + smoothScrollError;
+  const isAfterScroll = !before || wasScrolled(before, now, change);
+  if (isAfterScroll) {
+    keptHeading = heading && isPlaceOfLink(heading, scrollY, error) ? heading : null;
+    latestScroll = { offset: scrollY, isAtEnd: scrollY >= maxScrollY() - TOLERANCE };
+  } else if (keptHeading !== heading) keptHeading = null;
+
+  if (keptHeading && error > 0) {
+    if (!isAfterScroll) scrollBy({ top: top - before.top, behavior: 'instant' });
+    // A smooth scroll can also be passing the heading, toward where that was before.
+    if (!isShownAtTop(keptHeading) || scrollsSmoothly()) scrollBackTo(keptHeading);
+  }
+  const mayStillArrive = heading !== null && keptHeading === null && scrollsSmoothly();
+  smoothScrollError = mayStillArrive ? error : 0;
+  knownPosition = currentPosition();
+}
+
+/** A reload restores an offset that was measured with loaded labs, so only now does it show whether the reader was at the heading. */
+function onLabsLoaded(): void {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  const { heading, top } = currentPosition();
+  const isHeadingLost = heading !== null && heading !== keptHeading;
+  if (navigation?.type !== 'reload' || !isHeadingLost) return;
+  const { offset, isAtEnd } = latestScroll;
+  // The page was too short for that offset, which may have been any greater one.
+  const wasCutShort = isAtEnd && top + scrollY > offset;
+  if (!wasCutShort && !isPlaceOfLink(heading, offset, SETTLING)) return;
+  scrollBackTo(heading);
+  keptHeading = heading;
+  knownPosition = currentPosition();
+}
+
 function onScroll(): void {
-  notePlace();
-  if (placedHeading && scrollsSmoothly()) keepHeading();
+  // A resize comes later in the same frame, after the animation callback in which some routers scroll.
+  const isResizeDue = heightChange() > 0;
+  if (knownHeights.size > 0 && !isResizeDue) followHeading(0);
 }
 
-/**
- * A router can measure the heading while the labs load, and scroll to that stale position in the next frame.
- * That scroll comes after the frame's scroll events and before this call, whereas a reader's has been noted by now.
- */
 function onResize(): void {
-  const heading = headingToKeep();
-  if (heading && heading === placedHeading && !isShownAtTop(heading)) scrollBackTo(heading);
-  keepHeading();
-  notePlace();
+  const change = heightChange();
+  for (const lab of knownHeights.keys()) knownHeights.set(lab, lab.offsetHeight);
+  followHeading(change);
 }
 
 function listenToPage(): ResizeObserver {
@@ -147,24 +122,31 @@ function listenToPage(): ResizeObserver {
   // Capturing also hears a page whose text scrolls in a container.
   addEventListener('scroll', onScroll, { capture: true, passive: true });
   addEventListener('scrollend', () => {
-    keepHeading();
-    acceptHeights();
+    smoothScrollError = 0;
   });
   return new ResizeObserver(onResize);
 }
 
 /** Follows this lab's height, starting from the present one, until `signal` aborts. */
-export function keepLinkedHeadingInView(lab: LitElement, signal: AbortSignal): void {
-  resizes ??= listenToPage();
-  acceptHeight(lab);
-  notePlace();
-  void lab.updateComplete.then(() => {
-    const known = knownHeights.get(lab);
-    if (known) known.updated = heightOf(lab);
-  });
+export function keepLinkedHeadingInView(lab: HTMLElement, signal: AbortSignal): void {
+  knownHeights.set(lab, lab.offsetHeight);
+  if (!resizes) {
+    resizes = listenToPage();
+    // The page may have been scrolled before this script ran.
+    followHeading(0);
+  }
+  // An element's margins can change when it is defined, which is no scroll either.
+  knownPosition &&= currentPosition();
   resizes.observe(lab);
+  loadingLabs.add(lab);
+  const noteLoaded = (): void => {
+    if (loadingLabs.delete(lab) && loadingLabs.size === 0) onLabsLoaded();
+  };
+  for (const type of ['dlq-lab-ready', 'dlq-lab-error']) lab.addEventListener(type, noteLoaded, { signal });
   signal.addEventListener('abort', () => {
     knownHeights.delete(lab);
+    loadingLabs.delete(lab);
+    knownPosition = undefined;
     resizes?.unobserve(lab);
   });
 }
