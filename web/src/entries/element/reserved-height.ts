@@ -3,9 +3,14 @@
 /** After the other errors, such as a broken `start`, the lab still opens. */
 const FINAL_ERRORS = ['failed', 'unknown_lab'];
 
+/** A page can be printed before its labs are ready. Paper then gets the element's own content, such as a link, and no gap. */
+const PRINT_STYLES = `@media screen { slot { display: none } }
+  @media print { :host > div, ::slotted(svg:empty) { display: none !important } }`;
+
 export class ReservedHeight {
   readonly #element: HTMLElement;
   readonly #sheet = new CSSStyleSheet();
+  readonly #ownContent = document.createElement('slot');
   /** Of the content that the page showed before the script ran. */
   readonly #heightOfFallback: number;
   #isReleased = false;
@@ -24,12 +29,14 @@ export class ReservedHeight {
     if (this.#isReleased) return;
     const height = Number(this.#element.querySelector('svg:empty')?.getAttribute('height')) || this.#heightOfFallback;
     // A browser's scroll anchoring then keeps the page's text in place, and not this element's top edge.
-    this.#sheet.replaceSync(`:host { min-height: ${height}px; overflow-anchor: none }`);
+    this.#sheet.replaceSync(`@media screen { :host { min-height: ${height}px; overflow-anchor: none } } ${PRINT_STYLES}`);
+    root.append(this.#ownContent);
     if (!root.adoptedStyleSheets.includes(this.#sheet)) root.adoptedStyleSheets.push(this.#sheet);
   }
 
   #release(): void {
     this.#isReleased = true;
     this.#sheet.replaceSync('');
+    this.#ownContent.remove();
   }
 }
