@@ -342,5 +342,7 @@ test('it works from a plain script tag, and through a bundler, whose one script 
   await new Lab(page, 'en').panel('share');
   await expect(page.getByText(toolsTexts.en.embed.unpublished)).toBeVisible();
   await expect(page.getByRole('textbox', { name: 'HTML' })).toHaveCount(0);
+  await page.locator('dlq-lab').evaluate((lab) => lab.setAttribute('self-study', ''));
+  await expect(page.getByRole('dialog').locator('p')).toHaveText([toolsTexts.en.share.noAddress]);
   await expectPackageToRun(project, page, elsewhere);
 });

@@ -108,16 +108,18 @@ for (const language of ['en', 'th'] as const) {
     });
 
     for (const host of hosts) {
-      test(`self-study: Share in the ${host} offers no poll, and passes the attribute on`, async ({ page }) => {
+      test(`self-study: Share in the ${host} offers only a link, which passes the attribute on`, async ({ page }) => {
         const frame = await embed(page, host, { lab: 'lifecycle', lang: language, start: '1.lifecycle.c', 'self-study': '' });
         await openLabMenu(frame.locator('dlq-lab'));
         await frame.locator('[data-action=share]').press('Enter');
         await expect(frame.locator('dlq-share .share input')).toHaveValue(/&self-study#/);
-        for (const format of await frame.locator('.embedding .segments button').all()) {
-          await format.click();
-          await expect(frame.locator('.embedding textarea')).toHaveValue(/self-study/);
-          expect((await frame.evaluate(allText)).match(GRADING)).toBeNull();
-        }
+        const embedding = frame.locator('dlq-share .embedding');
+        await expect(embedding).toHaveCount(0);
+        const text = await frame.evaluate(allText);
+        expect(text.match(GRADING)).toBeNull();
+        expect(text).not.toMatch(/Moodle|SCORM/);
+        await frame.locator('dlq-lab').evaluate((lab) => Object.assign(lab, { selfStudy: false }));
+        await expect(embedding).toContainText('Moodle');
       });
     }
   });

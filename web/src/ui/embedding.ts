@@ -53,13 +53,13 @@ export interface Embedding {
 /** What is done in the preview is not done in the lab around it. */
 const keepWithin = (event: Event) => event.stopPropagation();
 
-export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isCompact'>, text: ToolsText): TemplateResult {
+export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isCompact' | 'selfStudy'>, text: ToolsText): TemplateResult {
   const { kind, isCompact, isPreviewed, copied } = embedding;
   const { embed: words, share } = text;
-  const { lab, language, level = '', start = '', selfStudy } = shared;
+  const { lab, language, level = '', start = '' } = shared;
   const folder = snippetFolder();
   if (!folder) return html`<p class="note">${words.unpublished}</p>`;
-  const code = kind === 'link' ? linkSnippet(pageAddress(lab, start || level, language, selfStudy), 'DLQ Lab') : embedSnippet(kind, { ...shared, isCompact, python: lab === 'code' }, folder);
+  const code = kind === 'link' ? linkSnippet(pageAddress(lab, start || level, language), 'DLQ Lab') : embedSnippet(kind, { ...shared, isCompact, python: lab === 'code' }, folder);
   const press = (event: Event) => {
     const field = (event.currentTarget as HTMLElement).closest('.embedding')?.querySelector('textarea');
     if (field) embedding.copy(field);
@@ -95,7 +95,7 @@ export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isComp
           @dlq-lab-play=${keepWithin}
           @dlq-lab-error=${keepWithin}
         >
-          <dlq-lab lab=${lab} lang=${language} bare ?compact=${isCompact} ?self-study=${selfStudy} level=${level} start=${start}></dlq-lab>
+          <dlq-lab lab=${lab} lang=${language} bare ?compact=${isCompact} level=${level} start=${start}></dlq-lab>
         </div>`
       : nothing}
   </section>`;

@@ -91,6 +91,7 @@ export class ShareDialog extends LitElement {
   #outputs(link: string, text: ToolsText): TemplateResult {
     const { lab, language, way, selfStudy } = this;
     const address = shareAddress(lab, link, language, way, selfStudy);
+    if (selfStudy && !address) return html`<p class="note">${text.share.noAddress}</p>`;
     const hasPoll = !selfStudy && this.#moves && link && pollAddress('', language, way);
     const level = this.#level;
     // A drill's link names a variant, but each student should get their own.
@@ -99,7 +100,7 @@ export class ShareDialog extends LitElement {
       <p class="note">${contents(this, link, text)} ${this.omitted}</p>
       ${sharePanel(address, this.#sharing, text)}
       ${hasPoll ? html`<dlq-ask-class .link=${link} .moves=${this.#moves} .language=${language} .way=${way}></dlq-ask-class>` : nothing}
-      ${embeddingPanel(this.#embedding, { lab, title: this.labTitle, language, level, start, selfStudy }, text)}`;
+      ${selfStudy ? nothing : embeddingPanel(this.#embedding, { lab, title: this.labTitle, language, level, start }, text)}`;
   }
 
   protected override render(): TemplateResult {

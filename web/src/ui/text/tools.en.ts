@@ -146,6 +146,7 @@ export const words = {
     codeTooLong: 'This code is too large for a link. Copy it from the editor instead.',
     withoutAnswers: 'This shares the current task. Answers and progress are not included.',
     tooLong: 'This run is too large for a link. Use a smaller body or fewer steps.',
+    noAddress: 'This lab has no link of its own. Share the address of this page instead.',
     link: 'Link',
     copy: 'Copy the link',
     copied: 'The link is copied.',
