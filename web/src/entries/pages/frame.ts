@@ -100,6 +100,7 @@ addEventListener('message', ({ data, source, origin: from }: MessageEvent<HostMe
 });
 
 const main = document.createElement('main');
+main.classList.toggle('unframed', parent === window);
 main.append(title, lab);
 document.body.replaceChildren(main);
 dispatchSubmitEvents();
