@@ -70,6 +70,9 @@ test('every lab’s snippet loads without a warning, keeps its exercise, and sha
     await openLabMenu(lab);
     await lab.locator('[data-action=share]').press('Enter');
     links.set(name, await lab.locator('dlq-share .share input').inputValue());
+    // The gallery's snippets have `self-study`, whose Share has no HTML to embed.
+    await expect(lab.locator('.embedding')).toHaveCount(0);
+    await lab.evaluate((element) => element.removeAttribute('self-study'));
     await expect(lab.locator('.embedding textarea')).toHaveValue(/>Open “.+” in DLQ Lab</);
     await page.keyboard.press('Escape');
   }
