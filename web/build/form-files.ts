@@ -44,7 +44,11 @@ type Contents = Omit<Form, 'url' | 'hasChunk'>;
 export const moduleFile = (chunks: Chunks, contained: string[], form: Contents, importsFiles = false): string =>
   `${withoutPage}\n${chunks.register(contained)}${chunks.start(entries.module, form, importsFiles)}export const DlqLab = main.DlqLab;\n`;
 
-export const loaderFile = (web: string): string => plainScript(`${web}/src/entries/element/loader.ts`);
+export function loaderFile(web: string): string {
+  const texts = Object.fromEntries(languages.map((language) => [language, pageWords[language].site.scriptFailed]));
+  // The block keeps the name out of the host's global scope.
+  return `{\nconst FAILURE_TEXTS = ${JSON.stringify(texts)};\n${plainScript(`${web}/src/entries/element/loader.ts`)}}\n`;
+}
 
 export const frameFile = (web: string, chunks: Chunks, contained: string[], form: Omit<Contents, 'file'>): string =>
   inlinePage(web, {

@@ -1,4 +1,4 @@
-// Words that stand in the pages' HTML alone: no script carries them.
+// Words that the build writes into the pages' HTML and the loader: no bundle carries them.
 import { existsSync, readFileSync } from 'node:fs';
 import type { LabName } from '../src/site/registry.ts';
 import { order } from '../src/site/structure.ts';
@@ -11,7 +11,7 @@ export type Notice = 'compiling' | 'failed' | 'releaseOnly';
 
 interface PageWords {
   build: Record<Notice, { title: string; next: string }> & { mainLab: string; needsFullBuild: string; needsHttp: string };
-  site: { noScript: string; readLesson: string; labHere: string; notStarted: string; missingFiles: string; close: string };
+  site: { noScript: string; readLesson: string; labHere: string; notStarted: string; missingFiles: string; scriptFailed: string; close: string };
   course: { title: string; description: string; dlq: string; inDlq: string };
   labs: Record<LabName, Omit<Page, 'name'>>;
 }

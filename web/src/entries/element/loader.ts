@@ -1,12 +1,12 @@
 // `dlq-lab-loader.js`: loads `dlq-lab.js` from beside itself when the page's first <dlq-lab> appears, and stands in for it until then.
 //
 // It has no imports and no `import.meta`, so that a site can add it as a classic script or as a module.
+
+/** By language. The build supplies them from `site.LANGUAGE.json`. */
+declare const FAILURE_TEXTS: Record<string, string>;
+
 {
   const TAG = 'dlq-lab';
-  const FAILURE_TEXTS = {
-    th: 'เปิดแล็บนี้ไม่ได้ เพราะโหลดไฟล์นี้ไม่สำเร็จ:',
-    en: 'This lab cannot start, because this file did not load:',
-  };
   /** A snippet's empty `svg` reserves the lab's height. */
   const PRINT_STYLES = `@media print { ${TAG}:not(:defined) > svg:empty { display: none !important } }`;
   const NOTICE_STYLES = `::slotted(svg:empty) { display: none !important }
@@ -30,11 +30,11 @@
   };
 
   /** The same choice as the element's: its own language, else the page's, else the browser's, else Thai. */
-  const languageOf = (lab: Element): keyof typeof FAILURE_TEXTS => {
+  const languageOf = (lab: Element): string => {
     const around = lab.parentElement?.closest('[lang]');
     const wishes = [lab.getAttribute('lang'), around?.getAttribute('lang'), ...navigator.languages];
     const bases = wishes.map((wish) => wish?.toLowerCase().split('-')[0]);
-    return bases.find((base) => base === 'th' || base === 'en') ?? 'th';
+    return bases.find((base) => base && Object.hasOwn(FAILURE_TEXTS, base)) ?? 'th';
   };
 
   const absoluteAddress = (): string => {
