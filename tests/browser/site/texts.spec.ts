@@ -25,10 +25,10 @@ test('code reads every key of every TypeScript catalog', () => {
   expect(unused.toSorted()).toEqual(added.toSorted());
 });
 
-test('every word for the HTML is in a built page', () => {
+test('every word for the HTML is in a built page, or in the loader', () => {
   const dist = path('../../../dist');
   const pages = readdirSync(dist)
-    .filter((file) => file.endsWith('.html'))
+    .filter((file) => file.endsWith('.html') || file === 'dlq-lab-loader.js')
     .map((file) => readFileSync(`${dist}/${file}`, 'utf8'))
     .join();
   const words = Object.values(pageWords).flatMap(({ site, course, labs }) =>
