@@ -46,7 +46,7 @@ pub(super) fn read<'a>(schedule: &Node, name: String, job: &Job<'a>, values: &Va
     let first_diagnostic = out.diagnostics.len();
     let possible: Vec<_> = job.renderings.iter().filter(|it| it.is_rendered != Truth::No).collect();
     let is_certain = possible.iter().any(|it| it.is_rendered == Truth::Yes);
-    let is_off = possible.is_empty();
+    let is_off = job.is_unused();
     // A job that is off has the settings that it would be rendered with.
     let described = if is_off { job.renderings.iter().collect() } else { possible.clone() };
     let mut settings = read_settings(schedule, &described, values, out);
