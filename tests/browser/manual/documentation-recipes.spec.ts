@@ -1,29 +1,24 @@
 // The mdBook recipe and the preview command of EMBEDDING.md, on a folder that is laid out as mdBook builds it.
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { embedSnippet } from '../../../web/src/ui/embed/snippet.ts';
 import { checkInPage } from '../code-driver.ts';
 import { dist, expect, page as hostPage, test } from '../elsewhere.ts';
+import { readGuide, sampleIn } from '../guide-samples.ts';
 import { whole } from '../lab.ts';
 import { pythonSolutionOf } from '../python-sources.ts';
 
 const FILES = ['dlq-lab-loader.js', 'dlq-lab.js', 'embed.html', 'labs/code.js', 'python'];
 
-const guide = readFileSync(new URL('../../../EMBEDDING.md', import.meta.url), 'utf8');
-
-function sample(name: string): string {
-  const text = new RegExp(`\`\`\`\\w+ ${name}\\n(.*?)\\n\`\`\``, 's').exec(guide)?.[1];
-  if (!text) throw new Error(`The guide has no sample named ${name}`);
-  return text;
-}
+const GUIDE = 'EMBEDDING.md';
 
 /** The chapter is in a subfolder, so its path to the root is not empty. */
 function writeBook(folder: string): void {
   mkdirSync(`${folder}/part`, { recursive: true });
   for (const file of FILES) cpSync(`${dist}/${file}`, `${folder}/lab/${file}`, { recursive: true });
-  const head = sample('mdbook').replace('{{ path_to_root }}', '../');
+  const head = sampleIn(GUIDE, 'mdbook').replace('{{ path_to_root }}', '../');
   const embed = { lab: 'code', level: 'ack-order', title: 'Lab', language: 'en', isCompact: true, python: true } as const;
   const snippet = embedSnippet('documentation', embed, '/course/lab/');
   writeFileSync(`${folder}/part/chapter.html`, hostPage(`<meta charset="utf-8">${head}${snippet}`).body);
@@ -39,7 +34,7 @@ async function announcedOrigin(output: Readable): Promise<string> {
 
 test('the recipes warn of each generator’s own server, and lead to the preview', () => {
   for (const server of ['docusaurus serve', 'mdbook serve']) {
-    expect(guide).toMatch(new RegExp(`\`${server}\`.*snippet's link.*\\(#preview-under-a-base-path\\)`));
+    expect(readGuide(GUIDE)).toMatch(new RegExp(`\`${server}\`.*snippet's link.*\\(#preview-under-a-base-path\\)`));
   }
 });
 
@@ -47,7 +42,7 @@ test('in the guide’s preview of a book, Python runs and a snippet’s link ope
   test.slow();
   writeBook(testInfo.outputPath('preview/course'));
   // Port 0 is any free one.
-  const [command = '', ...args] = sample('preview').replace('8000', '0').split(' ');
+  const [command = '', ...args] = sampleIn(GUIDE, 'preview').replace('8000', '0').split(' ');
   const env = { ...process.env, PYTHONUNBUFFERED: '1' };
   const server = spawn(command, args, { cwd: testInfo.outputDir, env, stdio: ['ignore', 'pipe', 'ignore'] });
   try {

@@ -2,19 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { words } from '../../../web/src/teach/gradebook/words.en.ts';
+import { sampleIn } from '../guide-samples.ts';
 
-const guide = readFileSync(new URL('../../../docs/course.md', import.meta.url), 'utf8');
-
-function sample(label: string): string {
-  const text = new RegExp(`\`\`\`\\w+ ${label}\\n(.*?)\\n\`\`\``, 's').exec(guide)?.[1];
-  if (!text) throw new Error(`docs/course.md has no sample ${label}`);
-  return text;
-}
+const GUIDE = 'docs/course.md';
 
 test('the course guide’s hand-ins give the grades that it shows', async ({ page }) => {
   await page.goto('./teach.html?lang=en#codes');
   const gradebook = page.locator('#codes');
-  await gradebook.getByRole('textbox', { name: words.field }).fill(sample('hand-ins'));
+  await gradebook.getByRole('textbox', { name: words.field }).fill(sampleIn(GUIDE, 'hand-ins'));
   await gradebook.getByRole('combobox', { name: words.assign.label }).selectOption('Chapter 1: Dead-letter queues');
   await gradebook.getByRole('button', { name: words.grade, exact: true }).click();
   await expect(gradebook.getByRole('list', { name: words.lists.broken })).toContainText('Student C');
@@ -25,5 +20,5 @@ test('the course guide’s hand-ins give the grades that it shows', async ({ pag
     .trim()
     .split('\r\n');
   const firstColumns = rows.map((row) => `${row.split(',').slice(0, 4).join(',')},…`);
-  expect(firstColumns).toEqual(sample('grades').split('\n'));
+  expect(firstColumns).toEqual(sampleIn(GUIDE, 'grades').split('\n'));
 });
