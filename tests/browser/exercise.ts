@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { expect, type Place } from './elsewhere.ts';
 
-const released = readFileSync(new URL('../released/level-codes.json', import.meta.url), 'utf8');
+const storedCodes = readFileSync(new URL('../stored/completion-codes/1/every-exercise.json', import.meta.url), 'utf8');
 
-/** A valid completion code for each released lifecycle exercise. */
-export const completionCodes = (JSON.parse(released) as { levels: string[] }).levels;
+/** A valid completion code for each lifecycle exercise. */
+export const completionCodes = (JSON.parse(storedCodes) as { levels: string[] }).levels;
 
 export const forward = (place: Place): Locator => place.locator('[data-forward]');
 

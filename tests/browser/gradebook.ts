@@ -4,13 +4,13 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { words } from '../../web/src/teach/gradebook/words.en.ts';
-import released from '../released/level-codes.json' with { type: 'json' };
+import storedCodes from '../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
 import { faults } from './axe.ts';
 import { expect, test } from './lab.ts';
 
 const PATTERN_CODE = 'dlq1.rebalance-batch.1.s2~r.rebalance_after-batch_idempotent-handler.4KaQFW8';
 const OWN_EXERCISE = fileURLToPath(new URL('../../crates/levels/tests/email-redrive.json', import.meta.url));
-const [FIRST = '', SECOND = ''] = released.levels;
+const [FIRST = '', SECOND = ''] = storedCodes.levels;
 
 /** `drillCode` solves variant 7 of the payments drill. */
 export async function gradeClass(page: Page, drillCode: string): Promise<void> {
@@ -24,7 +24,7 @@ export async function gradeClass(page: Page, drillCode: string): Promise<void> {
   };
 
   await test.step('a spreadsheet gives one row per student', async () => {
-    const everything = [...Object.values(released).flat(), PATTERN_CODE, drillCode, 'dlqs1.ack-order.py.own'];
+    const everything = [...Object.values(storedCodes).flat(), PATTERN_CODE, drillCode, 'dlqs1.ack-order.py.own'];
     const rows = [
       'Student ID\tName\tCodes',
       `6501\t=1+1\t${FIRST}ค่ะ ${SECOND.slice(0, -1)} ${drillCode}`,

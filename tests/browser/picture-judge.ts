@@ -2,7 +2,7 @@
 import { deepEqual, match, ok } from 'node:assert/strict';
 import type { Checkpoint, Gate, MomentView, StateName, StepView, View } from '../../web/src/core/view.ts';
 
-/** The part of the core's released class that the judge asks. */
+/** The part of the core's class that the judge asks. */
 export interface Core {
   open(link: string): string;
   view(): View;

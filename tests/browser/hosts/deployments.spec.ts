@@ -1,11 +1,11 @@
-// Several deployments on one origin, with the current and the released service worker: none breaks another's offline use.
+// Several deployments on one origin, with the current and the version 1 service worker: none breaks another's offline use.
 import { readFileSync } from 'node:fs';
 import { type Answer, expect, page as htmlPage, test } from '../elsewhere.ts';
 
 test.use({ keepsOffline: true });
 
 const current = readFileSync(new URL('../../../web/offline.js', import.meta.url), 'utf8');
-const released = readFileSync(new URL('../../released/offline.js.txt', import.meta.url), 'utf8');
+const version1 = readFileSync(new URL('../../stored/service-worker/1/offline.js.txt', import.meta.url), 'utf8');
 
 test('each deployment keeps its own cache, and an update removes only its own old files', async ({ page, elsewhere }) => {
   const answers: Record<string, Answer> = { '/': htmlPage('') };
@@ -33,8 +33,8 @@ test('each deployment keeps its own cache, and an update removes only its own ol
 
   await install('/a/nested/', current, 'one');
   await install('/a/', current, 'one');
-  await install('/b/', released, 'old');
-  await install('/b/nested/', released, 'old');
+  await install('/b/', version1, 'old');
+  await install('/b/nested/', version1, 'old');
   await install('/a/', current, 'two');
   await install('/b/', current, 'three');
   for (const [folder, version] of Object.entries({ '/b/nested/': 'old', '/a/': 'two', '/a/nested/': 'one', '/b/': 'three' })) {

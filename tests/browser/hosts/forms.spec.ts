@@ -10,7 +10,7 @@ import { en } from '../../../web/src/ui/text/en.ts';
 import { headerTexts } from '../../../web/src/site/text/header.ts';
 import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
 import { th } from '../../../web/src/ui/text/th.ts';
-import released from '../../released/level-codes.json' with { type: 'json' };
+import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
 import { built, check, dist, expect, leadToSuccess, page as written, test } from '../elsewhere.ts';
 import { solveFirstContact } from '../exercise.ts';
 import { answers, speak, whole } from '../lab.ts';
@@ -104,7 +104,7 @@ withoutInitStorage('the course file, opened from disk: every lab, Practice and T
   await expect(page.locator('.exercises .done')).toHaveCount(1);
   await expect(page.locator('.exercises')).toHaveCount(11);
   await page.getByRole('link', { name: headerTexts.en.sections.teach, exact: true }).click();
-  const codes = Object.values(released).map(([first]) => first);
+  const codes = Object.values(storedCodes).map(([first]) => first);
   await page.getByRole('textbox', { name: gradebook.field }).fill(`Malee: ${codes.join(' ')}`);
   await page.getByRole('combobox', { name: gradebook.assign.label }).selectOption(gradebook.assign.submitted);
   await page.getByRole('button', { name: gradebook.grade, exact: true }).click();
@@ -114,8 +114,8 @@ withoutInitStorage('the course file, opened from disk: every lab, Practice and T
   expect(elsewhere.said.filter((line) => !line.includes('GL Driver Message'))).toEqual([]);
 });
 
-test('verifyCodes accepts the released code of every exercise in Node.js', () => {
-  const codes = Object.values(released).flat();
+test('verifyCodes accepts the stored code of every exercise in Node.js', () => {
+  const codes = Object.values(storedCodes).flat();
   const program = `import { verifyCodes } from '${pathToFileURL(`${dist}/package/engine.js`)}';
     for (const { verdict } of await verifyCodes(${JSON.stringify(codes)})) console.log(verdict);`;
   const output = execFileSync(process.execPath, ['--input-type=module'], { input: program, encoding: 'utf8' });

@@ -1,61 +1,10 @@
-// Back, reloads and new attempts in one browser. Like Moodle's, the player has the record in its HTML, and a script creates its frame.
-import type { FrameLocator, Page } from '@playwright/test';
+// Back, reloads and new attempts in one browser, with a player like Moodle's.
+import type { FrameLocator } from '@playwright/test';
 import { scormWords } from '../../../web/src/site/scorm/texts.ts';
-import released from '../../released/af0ff6bf/scorm.json' with { type: 'json' };
-import { type Elsewhere, expect, page as htmlPage, test } from '../elsewhere.ts';
+import { expect, test } from '../elsewhere.ts';
 import { completionCodes, expectSolved, pick, solveFirstContact, solvePassingFault } from '../exercise.ts';
-import { courseFiles, type Scorm, versions } from '../lms.ts';
-import { restore } from '../released-links.ts';
-
-interface Cmi {
-  suspend_data?: string;
-  score?: { raw: string };
-  core?: { score?: { raw: string } };
-}
-
-interface Moodle {
-  sco: FrameLocator;
-  /** Gives the player a record, as of now, without opening it. */
-  publish(record: Cmi, learner?: string): void;
-  /** Opens the player with a record, in a new history entry. */
-  launch(record: Cmi): Promise<void>;
-  /** Leaves for the course's page, and returns the record as the player last committed it; empty if it committed nothing. */
-  exit(): Promise<Cmi>;
-}
-
-async function serveMoodle(page: Page, elsewhere: Elsewhere, scorm: Scorm, cacheControl = 'private, max-age=0'): Promise<Moodle> {
-  const answers = { ...courseFiles(scorm, 'levels'), '/course': htmlPage(''), '/player': htmlPage('') };
-  const origin = await elsewhere.serve(answers);
-  const sco = page.frameLocator('iframe');
-  const publish = ({ suspend_data = '' }: Cmi, learner = 'learner-a') => {
-    const player = `<script src="runtime.js"></script>
-      <script>
-        lms = ${scorm.create}({ logLevel: 'NONE' });
-        lms.loadFromJSON({ cmi: ${JSON.stringify({ ...scorm.learner(learner), suspend_data })} });
-        lms.on('${scorm.prefix}Commit', () => sessionStorage.setItem('server', JSON.stringify(lms.renderCMIToJSONObject().cmi)));
-        onload = () => document.body.append(Object.assign(document.createElement('iframe'), { src: 'sco/index.html', width: 1200, height: 700 }));
-      </script>`;
-    answers['/player'] = htmlPage(player, { 'cache-control': cacheControl });
-  };
-  let launches = 0;
-  return {
-    sco,
-    publish,
-    async launch(record) {
-      publish(record);
-      await page.goto(`${origin}/player?${++launches}`);
-      await expect(sco.locator('.notices')).toContainText('%');
-    },
-    async exit() {
-      await page.goto(`${origin}/course`);
-      const record = await page.evaluate(() => sessionStorage.getItem('server') ?? '{}');
-      await page.evaluate(() => sessionStorage.removeItem('server'));
-      return JSON.parse(record);
-    },
-  };
-}
-
-const scoreOf = (record: Cmi): string | undefined => (record.core ?? record).score?.raw;
+import { type Scorm, versions } from '../lms.ts';
+import { scoreOf, serveMoodle } from '../moodle.ts';
 
 async function solveSecond(sco: FrameLocator): Promise<void> {
   await pick(sco, 'passing-fault');
@@ -114,23 +63,6 @@ for (const scorm of versions) {
       await expectNoWork(sco);
     });
     expect(elsewhere.said).toEqual([]);
-  });
-
-  test(`SCORM ${scorm.version}: the history note and the backup of af0ff6bf restore their work`, async ({ page, elsewhere }) => {
-    const sample = released.find(({ version }) => version === scorm.version) as (typeof released)[number];
-    const { sco, launch, exit } = await serveMoodle(page, elsewhere, scorm);
-    await launch({});
-    await page.evaluate((state) => history.replaceState(state, ''), sample.historyState);
-    await exit();
-    await restore(page, sample.localStorage);
-    await page.goBack();
-    await expectSolved(sco, 2);
-
-    await exit();
-    await restore(page, sample.localStorage);
-    await launch({ suspend_data: sample.suspend_data });
-    const record = await exit();
-    expect([scoreOf(record), record.suspend_data]).toEqual([sample.score, sample.lost_suspend_data]);
   });
 }
 

@@ -1,7 +1,7 @@
 // Learners who share a browser, in the scorm-again runtime: each gets only their own grade and drafts.
 import { folders } from '../../../web/build/labs.ts';
 import { scormSets } from '../../../web/src/site/scorm/sets.ts';
-import released from '../../released/level-codes.json' with { type: 'json' };
+import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
 import { expect, test } from '../elsewhere.ts';
 import { completionCodes, expectSolved, noteReason, solveFirstContact } from '../exercise.ts';
 import { recordIn, serveCourse, versions } from '../lms.ts';
@@ -9,14 +9,14 @@ import { recordIn, serveCourse, versions } from '../lms.ts';
 const score = (solved: number): number => Math.round((100 * solved) / (folders.levels.levels ?? 0));
 
 for (const scorm of versions) {
-  test(`SCORM ${scorm.version}: every set resumes from released codes, a pass stays, and the time is reported`, async ({
+  test(`SCORM ${scorm.version}: every set resumes from stored codes, a pass stays, and the time is reported`, async ({
     page,
     elsewhere,
   }) => {
     const launch = await serveCourse(page, elsewhere, scorm);
     const record = () => recordIn(page);
     for (const set of scormSets) {
-      const codes = released[set as keyof typeof released].slice(0, 2);
+      const codes = storedCodes[set as keyof typeof storedCodes].slice(0, 2);
       await launch('learner-a', codes.join('\n'), { parameters: `?lab=${set}` });
       await expect.poll(record, set).toMatchObject(scorm.grade(Math.round((100 * codes.length) / (folders[set].levels ?? 0))));
       expect((await record()).suspend_data.split('\n').sort()).toEqual(codes.sort());

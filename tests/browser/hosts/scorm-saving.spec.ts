@@ -4,7 +4,7 @@ import { Scorm12API, Scorm2004API } from 'scorm-again';
 import { Platform, type SaveState } from '../../../web/src/entries/scorm/platform.ts';
 import { Runtime } from '../../../web/src/entries/scorm/runtime.ts';
 import { type Version, versions } from '../../../web/src/entries/scorm/versions.ts';
-import released from '../../released/cd438bb8/scorm.json' with { type: 'json' };
+import storedRecords from '../../stored/scorm-data/1/five-sets.json' with { type: 'json' };
 
 type Method = (...values: string[]) => unknown;
 /** Replaces a method of the API; `real` calls the original. */
@@ -138,8 +138,8 @@ for (const version of versions) {
     expect(second.record().data).toBe([code('b'), code('a', 2), other].join('\n'));
   });
 
-  test(`${version.api}: released data is written back whole, even by another set`, () => {
-    for (const { suspend_data } of released) {
+  test(`${version.api}: stored data is written back whole, even by another set`, () => {
+    for (const { suspend_data } of storedRecords) {
       const { solve, record } = launch(version, suspend_data);
       solve(code('a'));
       expect(record().data).toBe(`${code('a')}\n${suspend_data}`);

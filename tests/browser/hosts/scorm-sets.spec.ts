@@ -8,7 +8,7 @@ import { words as casesEn } from '../../../web/src/labs/triage-cases/words.en.ts
 import { words as casesTh } from '../../../web/src/labs/triage-cases/words.th.ts';
 import { packagedSets } from '../../../web/src/site/scorm/sets.ts';
 import { scormWords } from '../../../web/src/site/scorm/texts.ts';
-import released from '../../released/level-codes.json' with { type: 'json' };
+import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
 import { checkInPage, solutionOf } from '../code-driver.ts';
 import { referenceCode } from '../drill-reference.ts';
 import { expect, test } from '../elsewhere.ts';
@@ -20,7 +20,7 @@ const words = scormWords.en;
 
 /** One solved exercise of each set. A case is solved in the page. */
 const stored = {
-  ...released,
+  ...storedCodes,
   'pattern-exercises': ['dlq1.rebalance-batch.1.s2~r.rebalance_after-batch_idempotent-handler.4KaQFW8'],
   incident: [
     'dlq1.payments.1.d~u-0~l~b~p~a0~m-1~e11431-0~r-20-20-1~t~r-22-20-1~t2~e12231-0~r-20-20-1~t~r-7-20-1~t~e12511-0~r-20-20-1~t~r-20-20-1~t~z12513-1~z12521-0~k12531~h-0~e14331-0~r-20-20-1~t~r-96-20-1~t5~z14332-1.7.yflyNQo',

@@ -73,7 +73,7 @@ for (const [version, runtime] of Object.entries(runtimes)) {
   });
 }
 
-test('the manifests list the five released sets, each under a stable identifier, and SCORM 2004 has sequencing', async ({ page }) => {
+test('the manifests list the five sets, each under a stable identifier, and SCORM 2004 has sequencing', async ({ page }) => {
   for (const version of Object.keys(runtimes)) {
     const { 'imsmanifest.xml': xml = [], ...files } = unzipSync(readFileSync(`${dist}/dlq-lab-scorm-${version}.zip`));
     const manifest = await page.evaluate((text) => {

@@ -92,7 +92,7 @@ test('a double click on Next does not answer the next case', async ({ page, open
 
 test('a case opens from Practice, hides its verdict until the choice, and reports the step and the code', async ({ page }) => {
   await page.goto('./practice.html?lang=en');
-  // An earlier release marked the case as answered, and gave no code.
+  // Version 1 of the course position marks the case as answered, and has no code.
   await page.evaluate(() => localStorage.setItem('dlq-lab-course-v1', 'case.provider-report=1'));
   await page.getByRole('link', { name: stories('en')['provider-report'].title }).click();
   await expect(page.locator('.case pre')).toContainText('chg-318,not_charged');

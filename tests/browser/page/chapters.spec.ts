@@ -8,13 +8,13 @@ import { questions } from '../../../web/src/site/review/questions.ts';
 import type { LabName } from '../../../web/src/site/structure.ts';
 import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
 import { overviewTexts } from '../../../web/src/site/text/overview.ts';
-import course from '../../released/14914917/course.json' with { type: 'json' };
-import released from '../../released/level-codes.json' with { type: 'json' };
+import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
+import course from '../../stored/course-position/4/walk-2.json' with { type: 'json' };
 import { referenceLink } from '../drill-reference.ts';
 import { dist } from '../elsewhere.ts';
 import { expect, test, whole } from '../lab.ts';
-import { open, restore } from '../released-links.ts';
 import { windows } from '../stop-window.ts';
+import { open, restore } from '../stored-links.ts';
 
 const navigation = navigationTexts.en;
 
@@ -54,7 +54,7 @@ test('on a phone only the current chapter is open, and the bar leads to it', asy
 test('the map draws no progress until the codes are verified, and still continues', async ({ page }) => {
   await page.route('**/levels_bg-*.wasm', (route) => route.abort(), { times: 1 });
   await openWith(page, 'learn.html', {
-    'dlq-lab-levels': released.levels.join('\n'),
+    'dlq-lab-levels': storedCodes.levels.join('\n'),
     'dlq-lab-course-v1': 'v=4&last=outbox&decision.refund=1',
   });
   await expect(page.locator('.tick, .tile [aria-current]')).toHaveCount(0);

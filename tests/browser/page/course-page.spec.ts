@@ -152,8 +152,8 @@ test.describe('with a finger', () => {
   });
 });
 
-/** The heights in release 643d27d3, in Thai and English: of the main lab without and with its cases, and of each exercise. */
-const RELEASED_HEIGHTS = {
+/** The greatest heights allowed, in Thai and English: of the main lab without and with its cases, and of each exercise. */
+const MAX_HEIGHTS = {
   lifecycle: [700, 700],
   story: [752, 752],
   'first-contact': [557, 572],
@@ -175,8 +175,8 @@ for (const pointer of ['mouse', 'finger']) {
   test.describe(`with a ${pointer}, in a column of 700 px`, () => {
     test.use({ hasTouch: pointer === 'finger', isMobile: pointer === 'finger', viewport: COLUMN });
 
-    test('a compact lab is no taller than in release 643d27d3', async ({ page }) => {
-      for (const [name, heights] of Object.entries(RELEASED_HEIGHTS)) {
+    test('a compact lab is no taller than its limit', async ({ page }) => {
+      for (const [name, heights] of Object.entries(MAX_HEIGHTS)) {
         const lab = { lifecycle: { lab: 'lifecycle' }, story: { lab: 'lifecycle', story: '' } }[name] ?? { lab: 'levels', level: name };
         for (const [index, lang] of ['th', 'en'].entries()) {
           await embedNext(page, { ...lab, lang, compact: '', style: 'width: 700px' } as Attributes);

@@ -5,8 +5,8 @@ import { words as navigation } from '../../../web/src/site/text/navigation.en.ts
 import { faults } from '../axe.ts';
 import { embed, hosts } from '../embedded-view.ts';
 import { expect, Lab, moving, test, turnTo, whole } from '../lab.ts';
-import { open } from '../released-links.ts';
 import { windows } from '../stop-window.ts';
+import { open } from '../stored-links.ts';
 
 test.use({ isNew: true });
 

@@ -3,13 +3,13 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { words as authoring } from '../../../web/src/teach/authoring/words.en.ts';
 import { words } from '../../../web/src/teach/gradebook/words.en.ts';
-import released from '../../released/level-codes.json' with { type: 'json' };
+import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
 import { referenceCode } from '../drill-reference.ts';
 import { expect, test, whole } from '../lab.ts';
-import { open } from '../released-links.ts';
 import { windows } from '../stop-window.ts';
+import { open } from '../stored-links.ts';
 
-const SHEET = `Student ID,Name,Codes\n6501,Student A,${released.levels.join(' ')}`;
+const SHEET = `Student ID,Name,Codes\n6501,Student A,${storedCodes.levels.join(' ')}`;
 
 test.use({ viewport: windows.laptop });
 

@@ -6,11 +6,11 @@ import { words as marks } from '../../../web/src/site/hand-in/words.en.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
 import { words } from '../../../web/src/ui/hand-in-form/words.en.ts';
 import { words as levels } from '../../../web/src/ui/text/levels.en.ts';
-import released from '../../released/level-codes.json' with { type: 'json' };
+import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
 import { faults } from '../axe.ts';
 import { forward, openHandIn } from '../exercise.ts';
 
-const LAST_TICK = released.levels.find((code) => code.includes('.last-tick.')) ?? '';
+const LAST_TICK = storedCodes.levels.find((code) => code.includes('.last-tick.')) ?? '';
 
 /** Every key, for a learner without a course platform and for one with. */
 function everyKey(learner: string | undefined): string[] {

@@ -7,7 +7,7 @@ import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';
 import { embed, hosts } from '../embedded-view.ts';
 import { expect, Lab, testOf } from '../lab.ts';
-import { open } from '../released-links.ts';
+import { open } from '../stored-links.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { displayed } from '../words.ts';
 

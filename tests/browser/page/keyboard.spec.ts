@@ -5,8 +5,8 @@ import { words } from '../../../web/src/site/text/header.en.ts';
 import { allDecisions, choose } from '../decision.ts';
 import { embed } from '../embedded-view.ts';
 import { expect, test, whole } from '../lab.ts';
-import { open } from '../released-links.ts';
 import { windows } from '../stop-window.ts';
+import { open } from '../stored-links.ts';
 
 test('the first Tab stop of every kind of page skips to its content, and leaves the address', async ({ page }) => {
   for (const address of [

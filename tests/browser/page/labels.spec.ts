@@ -4,9 +4,9 @@ import type { Page } from '@playwright/test';
 import type { Language } from '../../../web/src/ui/text/language.ts';
 import { expect, test, turnTo } from '../lab.ts';
 import { expectLabelsClear } from '../label-judge.ts';
-import { open } from '../released-links.ts';
 import { solvers } from '../solvers/linked.ts';
 import { windows } from '../stop-window.ts';
+import { open } from '../stored-links.ts';
 
 /** The links beside the path, as `PAGE#NAME`. A whole set opens on an exercise that Practice links too. */
 async function linksOf(page: Page): Promise<string[]> {

@@ -7,8 +7,8 @@ import { completionCodes, forward } from '../exercise.ts';
 import { expect, moving, speak, test, whole } from '../lab.ts';
 import { expectLabelsClear } from '../label-judge.ts';
 import { handOver, pickOption, playScenes, RIGHT_NOTE, reachNote, redriveAt, solveExpiryScene } from '../lesson.ts';
-import { open } from '../released-links.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
+import { open } from '../stored-links.ts';
 
 test.use({ isNew: true });
 

@@ -1,4 +1,4 @@
-// The lesson: its forward button and its list, its released anchors, and reading it on paper or without a script.
+// The lesson: its forward button and its list, its anchors, and reading it on paper or without a script.
 import type { Locator, Page } from '@playwright/test';
 import { lessonExercises } from '../../../web/src/site/path.ts';
 import { lessonPage } from '../../../web/src/site/registry.ts';
@@ -93,7 +93,7 @@ test('on a laptop, the story column opens a fold in place of the step, and leads
   await expect(page.locator('.optional:visible')).toHaveCount(0);
 });
 
-test('a gate’s released anchor opens its row, with its reason code and its case', async ({ page }) => {
+test('a gate’s anchor opens its row, with its reason code and its case', async ({ page }) => {
   await page.setViewportSize(windows.phone);
   await page.goto(`./${lessonPage('th')}#hold-note`);
   await whole(page);
@@ -136,7 +136,7 @@ test('in Practice, a redrive before the last valid tick is a mistake at once', a
   await expect(panel.locator('.banner.held')).toHaveCount(0);
 });
 
-test('the picker leads past the scenes, and a released anchor opens its state above the text', async ({ page }) => {
+test('the picker leads past the scenes, and an anchor opens its state above the text', async ({ page }) => {
   await page.goto(`./${lessonPage('th')}`);
   await whole(page);
   await page.locator('.stop-bar .picker').selectOption('checklist');

@@ -4,11 +4,11 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { words as transfer } from '../../../web/src/site/transfer/words.en.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
-import course from '../../released/af0ff6bf/course.json' with { type: 'json' };
-import released from '../../released/level-codes.json' with { type: 'json' };
+import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
+import course from '../../stored/course-position/3/walk-1.json' with { type: 'json' };
 import { referenceCode } from '../drill-reference.ts';
 import { expect, replace, test, whole } from '../lab.ts';
-import { open } from '../released-links.ts';
+import { open } from '../stored-links.ts';
 
 const LEARNERS = 200;
 const DRILLS = ['first-incident-v2', 'missing-row', 'expired-keys', 'agent-v2', 'payments-v2'];
@@ -34,7 +34,7 @@ function unsolved(code: string): string {
 
 /** Every learner has solved one exercise outside the course, so that there is something to hand in. */
 function learner(seed: number, codes: Record<string, string[]>): { stored: Record<string, string>; imported: string[] } {
-  const stored: Record<string, string> = { 'dlq-lab-crash-levels': released['crash-levels'][0] ?? '' };
+  const stored: Record<string, string> = { 'dlq-lab-crash-levels': storedCodes['crash-levels'][0] ?? '' };
   const [imported, replays]: [string[], string[]] = [[], []];
   for (const [key, list] of Object.entries(codes)) {
     const kept = list.flatMap((code) => {

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { texts } from '../../../web/src/ui/text/language.ts';
 import { allDecisions } from '../decision.ts';
 import { expect, test, whole } from '../lab.ts';
-import { open } from '../released-links.ts';
+import { open } from '../stored-links.ts';
 
 /** For each story, the options whose run has another crash, by the step after which the learner crashed it. */
 const STORIES: Record<string, Record<string, string[]>> = {

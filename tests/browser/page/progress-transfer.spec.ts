@@ -9,8 +9,10 @@ import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts
 import { words as form } from '../../../web/src/ui/hand-in-form/words.en.ts';
 import { faults } from '../axe.ts';
 
-const released: Record<string, string[]> = JSON.parse(readFileSync(new URL('../../released/level-codes.json', import.meta.url), 'utf8'));
-const [FIRST = '', SECOND = '', THIRD = ''] = released['levels'] ?? [];
+const storedCodes: Record<string, string[]> = JSON.parse(
+  readFileSync(new URL('../../stored/completion-codes/1/every-exercise.json', import.meta.url), 'utf8'),
+);
+const [FIRST = '', SECOND = '', THIRD = ''] = storedCodes['levels'] ?? [];
 const CASE = 'dlq1.charge-timeout.1.h.4.cnGXniQ';
 const CUSTOM = 'dlq1.custom-email-0123456789ab.1.c..HZwLk7g';
 
@@ -65,7 +67,7 @@ test('Practice asks before it adds a link, merges without downgrading, and hands
   });
   await card
     .getByLabel(words.paste)
-    .fill(`D${released['levels']?.[3]?.slice(1, 20)}\n> ${released['levels']?.[3]?.slice(20)} dlqs1.ack-order.js.own`);
+    .fill(`D${storedCodes['levels']?.[3]?.slice(1, 20)}\n> ${storedCodes['levels']?.[3]?.slice(20)} dlqs1.ack-order.js.own`);
   await button(words.add).click();
   await expect(status).toHaveText(`${words.unsaved(2)} ${words.result(0, 0, 0)}`);
   await expect(page.getByText(marks.others(6))).toBeVisible();

@@ -45,7 +45,7 @@ test('a review that was left halfway resumes, unfinished', async ({ page }) => {
   await expect(page.locator('.tile:not(.done) [aria-current] .name')).toHaveText('Final review');
 });
 
-test('a visit that an earlier release stored finishes the stop', async ({ page }) => {
+test('a visit in a version 2 position finishes the stop', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('dlq-lab-course-v1', 'last=end&page.end=1'));
   await page.goto('./learn.html');
   await expect(page.locator('.path .done .name')).toHaveText(['Final review']);

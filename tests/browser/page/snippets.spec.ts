@@ -173,13 +173,13 @@ test('a snippet has a link and its height until the lab is ready, and leaves no 
   for (const it of await page.locator('dlq-lab').all()) expect(await heightOf(it)).toBe(await heightOf(it.locator('> div')));
 });
 
-test('the snippet of ebef5562 still gives its lab, with its link after it', async ({ page, elsewhere }) => {
-  const released = `<script type="module" src="${FOLDER}dlq-lab.js"></script>
+test('a snippet with its link after the element still gives its lab', async ({ page, elsewhere }) => {
+  const snippet = `<script type="module" src="${FOLDER}dlq-lab.js"></script>
 <dlq-lab lab="levels" level="first-contact" lang="en" compact bare self-study>
   <svg width="1" height="800" display="block" aria-hidden="true"></svg>
 </dlq-lab>
 <a href="${FOLDER}embed.html?lab=levels&amp;level=first-contact&amp;lang=en&amp;compact&amp;self-study">Open this lab in DLQ Lab</a>`;
-  await open(page, await publish(elsewhere, released));
+  await open(page, await publish(elsewhere, snippet));
   const lab = page.locator('dlq-lab');
   expect(await heightOf(lab)).toBe(await heightOf(lab.locator('> div')));
   await lab.locator('[data-action=receive_cycle]').press('Enter');

@@ -167,7 +167,7 @@ test('no case marks anything while its question is open', async ({ lab, page }) 
   }
 });
 
-test('each gate keeps its anchor, and a position stored by an older release resumes at the same gate', async ({ page }) => {
+test('each gate keeps its anchor, and a position stored as a step number resumes at the same gate', async ({ page }) => {
   await page.goto('./?lang=en#story-same-hash');
   await expectCase(page, 'same_hash');
   for (const [index, gate] of gates.entries()) {

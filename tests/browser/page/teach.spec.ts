@@ -7,7 +7,7 @@ import { words as overview } from '../../../web/src/site/text/overview.en.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
 import { referenceCode } from '../drill-reference.ts';
 import { expect, test } from '../lab.ts';
-import { open } from '../released-links.ts';
+import { open } from '../stored-links.ts';
 
 const EARLIER = overview.drills.earlier.name;
 
@@ -41,7 +41,7 @@ test.describe('on a phone', () => {
     }
   });
 
-  test('each released address of Teach shows its card', async ({ page }) => {
+  test('each address of Teach shows its card', async ({ page }) => {
     for (const card of ['material', 'exercise', 'scorm', 'offline', 'poll', 'drill', 'codes', 'code']) {
       await open(page, `teach.html#${card}`);
       await expect(page.locator(`#${card} h2`).first(), card).toBeInViewport();

@@ -6,8 +6,8 @@ import { faults } from '../axe.ts';
 import { allDecisions, choose } from '../decision.ts';
 import { embed, hosts } from '../embedded-view.ts';
 import { expect, test } from '../lab.ts';
-import { open } from '../released-links.ts';
 import { windows } from '../stop-window.ts';
+import { open } from '../stored-links.ts';
 import { expectOpensInPlace, markedTerms } from '../terms.ts';
 import { displayed } from '../words.ts';
 

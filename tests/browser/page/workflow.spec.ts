@@ -64,7 +64,7 @@ test('a wrong option that survives a lost request is called lucky', async ({ pag
   await expect(forward(page)).toHaveCount(0);
 });
 
-test('the crash opens by its name and by its released links', async ({ page, opened }) => {
+test('the crash opens by its name and by its stored links', async ({ page, opened }) => {
   await opened('crash');
   await expect(happened(page)).toContainText(words.seen.before);
   for (const [link, verdict, payouts] of [

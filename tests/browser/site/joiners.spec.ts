@@ -5,9 +5,9 @@ import { outline } from '../../../web/build/outline.ts';
 import { words as agent } from '../../../web/src/labs/lifecycle/agent/words.th.ts';
 import { words as grading } from '../../../web/src/teach/code-grading/words.th.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.th.ts';
-import released from '../../released/level-codes.json' with { type: 'json' };
+import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
 import { expect, Lab, test } from '../lab.ts';
-import { open } from '../released-links.ts';
+import { open } from '../stored-links.ts';
 
 /** As if copied from one of our screens. */
 const OWN = 'ฐาน\u2060ข้อมูล';
@@ -45,7 +45,9 @@ test('the gradebook’s downloads have only the teacher’s joiners', async ({ p
   const buffer = Buffer.from(exercise.replaceAll(/"title": "[^"]*"/g, `"title": "${OWN}"`));
   await page.locator('#exercise input[type=file]').setInputFiles({ name: 'own.json', mimeType: '', buffer });
   const code = `dlq1.${await page.locator('#exercise li code').textContent()}.c..AAAAAAA`;
-  await page.getByRole('textbox', { name: gradebook.field }).fill(`Name\tCodes\nAnan\t${code} ${Object.values(released).flat().join(' ')}`);
+  await page
+    .getByRole('textbox', { name: gradebook.field })
+    .fill(`Name\tCodes\nAnan\t${code} ${Object.values(storedCodes).flat().join(' ')}`);
   await page.getByRole('button', { name: gradebook.grade, exact: true }).click();
   await expectDownload(page, gradebook.downloadDetails, 1);
   await expectDownload(page, gradebook.downloadGrades, 1);

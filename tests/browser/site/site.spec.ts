@@ -11,7 +11,7 @@ import { words as glossary } from '../../../web/src/ui/glossary/words.en.ts';
 import { texts } from '../../../web/src/ui/text/language.ts';
 import { words as navigation } from '../../../web/src/site/text/navigation.en.ts';
 import { words as overview } from '../../../web/src/site/text/overview.en.ts';
-import released from '../../released/level-codes.json' with { type: 'json' };
+import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
 import { faults } from '../axe.ts';
 import { referenceCode } from '../drill-reference.ts';
 import { forward } from '../exercise.ts';
@@ -87,7 +87,7 @@ test('Continue follows the learner, but not to the home page, a glossary link or
   await link(page, 'Learn').click();
   await expect(resume(page)).toHaveAttribute('href', './refund.html');
   // Practice returns to the exercise that was skipped, wherever the learner is.
-  await page.evaluate((codes) => localStorage.setItem('dlq-lab-levels', codes), released.levels.slice(1).join('\n'));
+  await page.evaluate((codes) => localStorage.setItem('dlq-lab-levels', codes), storedCodes.levels.slice(1).join('\n'));
   await link(page, 'Practice').click();
   await expect(resume(page)).toHaveAttribute('href', /^\.\/levels\.html#/);
   await expect(page.locator('#cases .badge')).toHaveText(['0 of 8 solved', '1 reviewed']);
@@ -95,7 +95,7 @@ test('Continue follows the learner, but not to the home page, a glossary link or
   await expect(page.locator('#cases .done')).toHaveCount(0);
 });
 
-test('every position of an earlier release resumes on the path, which counts only its own exercises', async ({ page }) => {
+test('every stored position of an earlier version resumes on the path, which counts only its own exercises', async ({ page }) => {
   const store = (entries: Record<string, string>) =>
     page.evaluate((entries) => {
       Object.assign(localStorage, entries);
@@ -113,7 +113,7 @@ test('every position of an earlier release resumes on the path, which counts onl
   }
   await expect(resume(page)).toHaveAttribute('href', './#story-continue');
   // Codes and visits, but no position.
-  await store({ 'dlq-lab-code-passes-v1': '', 'dlq-lab-course-v1': 'page.refund=1&page.check=1&page.handlers=1', 'dlq-lab-levels': released.levels.join('\n') });
+  await store({ 'dlq-lab-code-passes-v1': '', 'dlq-lab-course-v1': 'page.refund=1&page.check=1&page.handlers=1', 'dlq-lab-levels': storedCodes.levels.join('\n') });
   await expect(resume(page)).toHaveAttribute('href', './code.html#idempotency-key');
   await expect(page.locator('.path .done .name')).toHaveText([navigation.stops.lesson, navigation.stops.refund]);
 });
@@ -274,7 +274,7 @@ test('Practice counts only codes that verify, continues at the first unsolved ex
   await expect(page.getByText('0 of 13 solved')).toBeVisible();
   const other = await context.newPage();
   await other.goto('./tools.html');
-  const codes = released.levels.map((code) => code.replace('way-back.1.s1-2', 'way-back.1.s1'));
+  const codes = storedCodes.levels.map((code) => code.replace('way-back.1.s1-2', 'way-back.1.s1'));
   await other.evaluate((codes) => localStorage.setItem('dlq-lab-levels', codes), codes.join('\n'));
   await expect(page.getByText('12 of 13 solved')).toBeVisible();
   await expect(page.locator('a[href$="#hold-is-right"]')).toHaveAccessibleName(/^Solved/);

@@ -1,4 +1,4 @@
-// Opens a released link, and shows that the check of it depends on the state in the link.
+// Opens a stored link, and shows that the check of it depends on the state in the link.
 import type { Locator, Page } from '@playwright/test';
 import { expect, whole } from './lab.ts';
 
