@@ -1,0 +1,9 @@
+//! Every sample in `tests/stored` that needs no page still opens with the same result.
+
+mod completion_codes;
+mod drills;
+mod hand_ins;
+mod link_summaries;
+mod links;
+mod polls;
+mod triage;
