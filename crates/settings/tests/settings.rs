@@ -1,9 +1,9 @@
-//! Runs the cases in `tests/settings` through `judge`: their settings, findings, questions and fixes.
+//! Runs the cases in `tests/settings` through `analyze`: their settings, findings, questions and fixes.
 
 #![expect(clippy::disallowed_methods, reason = "the cases are files")]
 
 use serde_json::{Value, json};
-use settings::{Answers, Bounds, Code, Finding, Hearing, Name, Report, Source, judge};
+use settings::{Analysis, Diagnostic, Input, Options, Origin, QueueReport, Rule, SettingId, analyze};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -25,12 +25,19 @@ fn cases() -> Vec<(String, Value, Vec<u8>)> {
     names.into_iter().map(read).collect()
 }
 
-fn judged(text: &[u8]) -> Report {
-    judge(text, &Answers::default(), Bounds::default()).unwrap()
+fn check(text: &[u8], options: &Options) -> Analysis {
+    analyze(&[Input::new("", text)], options).unwrap()
 }
 
-fn findings(report: &Report) -> impl Iterator<Item = &Finding> {
-    report.hearings.iter().flat_map(|it| &it.findings)
+/// The findings of each rule on its own, as the cases list them. A run of all rules merges findings that share a cause.
+fn findings(text: &[u8], options: &Options) -> Vec<Diagnostic> {
+    let mut options = options.clone();
+    let mut findings = Vec::new();
+    for rule in Rule::all() {
+        options.select = vec![rule.id.to_owned()];
+        findings.extend(check(text, &options).queues.into_iter().flat_map(|it| it.diagnostics));
+    }
+    findings
 }
 
 fn seconds(time: Option<i64>) -> Value {
@@ -38,26 +45,31 @@ fn seconds(time: Option<i64>) -> Value {
 }
 
 /// The findings, formatted for comparison with a case's expected ones.
-fn told(report: &Report) -> BTreeSet<String> {
-    let told = |it: &Finding| {
-        let code = json!(it.code);
-        format!("{} {} {} {}", code.as_str().unwrap(), seconds(it.after), json!(it.tries), seconds(it.kept))
+fn reported(text: &[u8]) -> BTreeSet<String> {
+    let line = |Diagnostic { rule, measure, .. }: &Diagnostic| {
+        format!(
+            "{} {} {} {}",
+            rule.id,
+            seconds(measure.after),
+            json!(measure.attempts),
+            seconds(measure.kept)
+        )
     };
-    findings(report).map(told).collect()
+    findings(text, &Options::default()).iter().map(line).collect()
 }
 
 fn wanted(case: &Value) -> BTreeSet<String> {
-    let told = |it: &Value| {
+    let line = |it: &Value| {
         format!("{} {} {} {}", it["code"].as_str().unwrap(), it["after_s"], it["after_tries"], it["kept_s"])
     };
-    case["findings"].as_array().unwrap().iter().map(told).collect()
+    case["findings"].as_array().unwrap().iter().map(line).collect()
 }
 
 #[test]
 fn each_case_has_exactly_its_findings() {
     let mut wrong = Vec::new();
     for (name, case, text) in cases() {
-        let (found, wanted) = (told(&judged(&text)), wanted(&case));
+        let (found, wanted) = (reported(&text), wanted(&case));
         if found != wanted {
             wrong.push(format!("{name}: found {found:?}, wanted {wanted:?}"));
         }
@@ -69,18 +81,18 @@ fn each_case_has_exactly_its_findings() {
 fn each_question_lists_the_findings_that_its_answers_add() {
     let mut wrong = Vec::new();
     for (name, case, text) in cases() {
-        let report = judged(&text);
+        let analysis = check(&text, &Options::default());
         for ask in case["asks"].as_array().unwrap() {
             let id = ask["id"].as_str().unwrap();
-            let Some(question) = report.hearings.iter().flat_map(|it| &it.questions).find(|it| it.id == id)
+            let Some(question) = analysis.queues.iter().flat_map(|it| &it.questions).find(|it| it.id == id)
             else {
                 wrong.push(format!("{name}: {id} is not asked"));
                 continue;
             };
             for answer in ["yes", "no", "more", "less"] {
-                let added = question.adds.iter().find(|it| json!(it.answer) == answer);
-                let codes = added.map_or(Value::Null, |it| json!(it.codes));
-                let from = added.map_or(Value::Null, |it| seconds(it.from));
+                let added = question.consequences.iter().find(|it| json!(it.answer) == answer);
+                let codes = added.map_or(Value::Null, |it| json!(it.rules));
+                let from = added.map_or(Value::Null, |it| seconds(it.threshold));
                 let limit = if answer == "less" { &ask["below_s"] } else { &ask["after_s"] };
                 let is_right =
                     codes == ask[answer] && (limit.is_null() || ask[answer].is_null() || from == *limit);
@@ -97,18 +109,18 @@ fn each_question_lists_the_findings_that_its_answers_add() {
 }
 
 /// A setting's key in the case files, and the divisor that converts its value to their unit.
-fn name(name: Name) -> Option<(&'static str, i64)> {
-    Some(match name {
-        Name::Lease => ("visibility_s", 1000),
-        Name::Timeout => ("timeout_s", 1000),
-        Name::Batch => ("batch", 1),
-        Name::Window => ("window_s", 1000),
-        Name::Tries => ("max_receives", 1),
-        Name::Retention => ("retention_s", 1000),
-        Name::DlqRetention => ("dlq_retention_s", 1000),
-        Name::Delay => ("delay_s", 1000),
-        Name::Reserved => ("reserved", 1),
-        Name::MaxConcurrency => ("max_concurrency", 1),
+fn name(id: SettingId) -> Option<(&'static str, i64)> {
+    Some(match id {
+        SettingId::VISIBILITY_TIMEOUT => ("visibility_s", 1000),
+        SettingId::HANDLER_TIMEOUT => ("timeout_s", 1000),
+        SettingId::BATCH_SIZE => ("batch", 1),
+        SettingId::BATCH_WINDOW => ("window_s", 1000),
+        SettingId::MAX_ATTEMPTS => ("max_receives", 1),
+        SettingId::RETENTION => ("retention_s", 1000),
+        SettingId::DLQ_RETENTION => ("dlq_retention_s", 1000),
+        SettingId::DELIVERY_DELAY => ("delay_s", 1000),
+        SettingId::RESERVED_CONCURRENCY => ("reserved", 1),
+        SettingId::MAX_CONCURRENCY => ("max_concurrency", 1),
         _ => return None,
     })
 }
@@ -117,18 +129,18 @@ fn name(name: Name) -> Option<(&'static str, i64)> {
 fn each_setting_is_read_and_its_source_known() {
     let mut wrong = Vec::new();
     for (case_name, case, text) in cases().into_iter().filter(|it| it.1["reads"].is_object()) {
-        let report = judged(&text);
-        let Hearing { settings, .. } = &report.hearings[0];
+        let analysis = check(&text, &Options::default());
+        let QueueReport { settings, .. } = &analysis.queues[0];
         for setting in settings {
-            let Some((key, unit)) = name(setting.name) else { continue };
+            let Some((key, unit)) = name(setting.id) else { continue };
             let Some(value) = case["reads"].get(key) else { continue };
             let found = setting.value.map_or(Value::Null, |it| json!(it / unit));
             let is_default = case["defaults"].as_array().unwrap().contains(&json!(key));
-            if found != *value || is_default != (setting.source == Source::Default) {
-                wrong.push(format!("{case_name}: {key} is {found} {:?}, wanted {value}", setting.source));
+            if found != *value || is_default != (setting.origin == Origin::Default) {
+                wrong.push(format!("{case_name}: {key} is {found} {:?}, wanted {value}", setting.origin));
             }
         }
-        let known: Vec<_> = settings.iter().filter_map(|it| name(it.name)).map(|it| it.0).collect();
+        let known: Vec<_> = settings.iter().filter_map(|it| name(it.id)).map(|it| it.0).collect();
         for (key, _) in case["reads"].as_object().unwrap() {
             let is_other =
                 ["partial", "fifo", "filters", "mappings", "dlq_type_differs"].contains(&key.as_str());
@@ -144,7 +156,7 @@ fn each_setting_is_read_and_its_source_known() {
 fn margins_match_the_closed_form_values() {
     let mut wrong = Vec::new();
     for (name, case, text) in cases().into_iter().filter(|it| it.1["margins"].is_object()) {
-        let margins = judged(&text).hearings[0].margins;
+        let margins = check(&text, &Options::default()).queues[0].margins;
         let found = [
             ("run_doubled_after_s", margins.run_doubled_after),
             ("wait_doubled_after_s", margins.wait_doubled_after),
@@ -163,11 +175,11 @@ fn margins_match_the_closed_form_values() {
 }
 
 /// The text with the finding's fix applied.
-fn mended(text: &str, finding: &Finding) -> Option<String> {
-    let mend = finding.mend.as_ref().filter(|it| it.line.is_some())?;
-    let start: usize = text.split_inclusive('\n').take(mend.line.unwrap() as usize - 1).map(str::len).sum();
-    assert!(text[start..].starts_with(&mend.old), "{mend:?}");
-    Some(format!("{}{}{}", &text[..start], mend.new, &text[start + mend.old.len()..]))
+fn fixed(text: &str, finding: &Diagnostic) -> Option<String> {
+    let change = finding.fix.as_ref()?.changes.first()?;
+    let start: usize = text.split_inclusive('\n').take(change.line as usize - 1).map(str::len).sum();
+    assert!(text[start..].starts_with(&change.before), "{change:?}");
+    Some(format!("{}{}{}", &text[..start], change.after, &text[start + change.before.len()..]))
 }
 
 #[test]
@@ -175,12 +187,11 @@ fn each_fix_resolves_its_finding() {
     let mut count = 0;
     for (name, _, text) in cases() {
         let text = String::from_utf8(text).unwrap();
-        let report = judged(text.as_bytes());
-        for finding in findings(&report) {
-            let Some(new) = mended(&text, finding) else { continue };
-            let after = judged(new.as_bytes());
-            let is_same = |it: &Finding| it.code == finding.code && it.refused == finding.refused;
-            assert!(!findings(&after).any(is_same), "{name}: {:?} stays after\n{new}", finding.code);
+        for finding in &findings(text.as_bytes(), &Options::default()) {
+            let Some(new) = fixed(&text, finding) else { continue };
+            let after = findings(new.as_bytes(), &Options::default());
+            let is_same = |it: &Diagnostic| it.rule == finding.rule && it.reason == finding.reason;
+            assert!(!after.iter().any(is_same), "{name}: {:?} stays after\n{new}", finding.rule);
             assert_eq!(text.matches("\r\n").count() > 0, new.matches("\r\n").count() > 0);
             assert_eq!(
                 new.matches("\r\n").count() > 0,
@@ -198,8 +209,8 @@ fn a_commented_out_setting_is_ignored() {
         let text = String::from_utf8(text).unwrap();
         let sign = if name.contains("47") { "//" } else { "#" };
         if !text.trim_start().starts_with(['{', '[']) {
-            let told_more = format!("{sign} visibility_timeout_seconds = 1\n{text}");
-            assert_eq!(told(&judged(told_more.as_bytes())), told(&judged(text.as_bytes())), "{name}");
+            let commented = format!("{sign} visibility_timeout_seconds = 1\n{text}");
+            assert_eq!(reported(commented.as_bytes()), reported(text.as_bytes()), "{name}");
         }
     }
 }
@@ -207,9 +218,8 @@ fn a_commented_out_setting_is_ignored() {
 #[test]
 fn an_answer_adds_the_predicted_finding() {
     let (_, _, text) = cases().into_iter().find(|it| it.0.starts_with("13")).unwrap();
-    let mut answers = Answers::default();
-    answers.give("handler_answers", 1);
-    let codes: Vec<_> =
-        findings(&judge(&text, &answers, Bounds::default()).unwrap()).map(|it| it.code).collect();
-    assert_eq!(codes, [Code::FailuresIgnored]);
+    let mut options = Options::default();
+    options.answers.insert("handler_answers".to_owned(), 1);
+    let rules: Vec<_> = findings(&text, &options).iter().map(|it| it.rule.id).collect();
+    assert_eq!(rules, ["failures_ignored"]);
 }

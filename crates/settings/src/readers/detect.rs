@@ -137,7 +137,11 @@ fn is_terraform(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Answers, Bounds, judge};
+    use crate::{Analysis, Error, Input, Options, analyze};
+
+    fn check(text: &str) -> Result<Analysis, Error> {
+        analyze(&[Input::new("", text.as_bytes())], &Options::default())
+    }
 
     /// One sample input for each reader.
     const TEXTS: [&str; 8] = [
@@ -174,7 +178,7 @@ mod tests {
     #[test]
     fn a_list_cut_out_of_an_export_is_read() {
         let queues = r#"{"queues": [{"name": "a", "arguments": {"x-queue-type": "quorum"}}]}"#;
-        assert!(judge(queues.as_bytes(), &Answers::default(), Bounds::default()).is_ok());
+        assert!(check(queues).is_ok());
     }
 
     #[test]
@@ -189,14 +193,14 @@ resource "aws_sqs_queue" "work" {
 }
 resource "aws_sqs_queue" "dead" { message_retention_seconds = 1209600 }
 "#;
-        let report = judge(text.as_bytes(), &Answers::default(), Bounds::default()).unwrap();
-        let mends: Vec<_> =
-            report.hearings.iter().flat_map(|it| &it.findings).filter_map(|it| it.mend.as_ref()).collect();
-        let mend = mends.iter().find(|it| it.old.contains("maxReceiveCount")).unwrap();
-        assert_eq!(mend.old, "    maxReceiveCount     = 1 # at once");
+        let analysis = check(text).unwrap();
+        let fixes = analysis.diagnostics().filter_map(|(_, it)| it.fix.as_ref());
+        let change =
+            fixes.flat_map(|it| &it.changes).find(|it| it.before.contains("maxReceiveCount")).unwrap();
+        assert_eq!(change.before, "    maxReceiveCount     = 1 # at once");
         assert!(
-            mend.new.starts_with("    maxReceiveCount     = ") && mend.new.ends_with(" # at once"),
-            "{mend:?}"
+            change.after.starts_with("    maxReceiveCount     = ") && change.after.ends_with(" # at once"),
+            "{change:?}"
         );
     }
 
@@ -217,9 +221,9 @@ resource "aws_sqs_queue" "dead" { message_retention_seconds = 1209600 }
                 text.splice(at..to, sign.repeat(1 + below(3) * below(80)).chars());
             }
             let text: String = text.into_iter().collect();
-            if let Err(refusal) = judge(text.as_bytes(), &Answers::default(), Bounds::default()) {
+            if let Err(error) = check(&text) {
                 let lines = text.matches(['\n', '\r']).count() + 1;
-                assert!(refusal.line as usize <= lines, "{refusal:?} of {text:?}");
+                assert!(error.line as usize <= lines, "{error:?} of {text:?}");
             }
         }
     }

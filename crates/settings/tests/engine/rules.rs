@@ -1,7 +1,7 @@
 //! The rules' examples, their severities, and findings that share a cause.
 
 use super::{check, inputs, only};
-use settings::{Analysis, Answers, Baseline, Bounds, Example, Options, Rule, Severity, analyze, judge};
+use settings::{Analysis, Baseline, Example, Options, Rule, Severity, analyze};
 
 const ONE_CAUSE: &str = include_str!("../../../../tests/settings/cases/one-cause/main.tf");
 const HEADROOM: &str = include_str!("../../../../tests/settings/cases/headroom/main.tf");
@@ -69,10 +69,10 @@ fn findings_with_separate_causes_stay_separate() {
 }
 
 #[test]
-fn a_merged_rule_can_still_be_selected_and_is_in_the_released_report() {
+fn a_merged_rule_can_still_be_selected() {
     assert_eq!(above_note(&check("main.tf", ONE_CAUSE, &only("no_letters"))), ["no_letters"]);
-    let report = judge(ONE_CAUSE.as_bytes(), &Answers::default(), Bounds::default()).unwrap();
-    assert_eq!(report.hearings[0].findings.len(), 2);
+    let count = |rule: &&Rule| check("main.tf", ONE_CAUSE, &only(rule.id)).queues[0].diagnostics.len();
+    assert_eq!(Rule::all().iter().map(count).sum::<usize>(), 2);
 }
 
 #[test]
