@@ -10,8 +10,8 @@ pub(crate) fn read(file: &SourceFile) -> Result<Body, SyntaxError> {
     syntax::hcl::read(file.text(), file.id).map_err(|syntax::Error { kind, at }| {
         let kind = match kind {
             syntax::ErrorKind::TooDeep => ErrorKind::TooDeep,
-            _ if at >= file.text().len() => ErrorKind::UnexpectedEnd,
-            _ => ErrorKind::InvalidHcl,
+            syntax::ErrorKind::Syntax if at >= file.text().len() => ErrorKind::UnexpectedEnd,
+            syntax::ErrorKind::Syntax => ErrorKind::InvalidHcl,
         };
         SyntaxError { kind, at }
     })

@@ -11,8 +11,8 @@ pub(crate) fn read(text: &str) -> Result<Vec<Node>, SyntaxError> {
         let indent = &line[..line.len() - line.trim_start().len()];
         let kind = match kind {
             syntax::ErrorKind::TooDeep => ErrorKind::TooDeep,
-            _ if indent.contains('\t') => ErrorKind::Tab,
-            _ => ErrorKind::InvalidYaml,
+            syntax::ErrorKind::Syntax if indent.contains('\t') => ErrorKind::Tab,
+            syntax::ErrorKind::Syntax => ErrorKind::InvalidYaml,
         };
         SyntaxError { kind, at }
     })

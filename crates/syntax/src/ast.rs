@@ -105,34 +105,13 @@ pub struct Function {
     pub parameters: Vec<Declaration>,
     /// Its statements. The value of a lambda or an arrow function's expression is a `Return`.
     pub body: Vec<Stmt>,
-    /// Its decorators or Java annotations, each a name, a member or a call. A `Null` before them marks a function that
-    /// [is lazy](Self::is_lazy).
+    /// Its decorators or Java annotations, each a name, a member or a call.
     pub decorators: Vec<Expr>,
     /// Its return type, as it is written.
     pub returns: Option<Span>,
+    /// Whether a call may return before the body has run: a JavaScript function or Python `def` that is `async` or a generator.
+    pub is_lazy: bool,
 }
-
-impl Function {
-    /// Whether a call may return before the body has run: it is `async` or a generator. Only `parse_marking_lazy` records it.
-    pub fn is_lazy(&self) -> bool {
-        self.decorators.first() == Some(&LAZY)
-    }
-
-    /// The decorators that are in the source.
-    pub fn written_decorators(&self) -> &[Expr] {
-        &self.decorators[usize::from(self.is_lazy())..]
-    }
-
-    pub(crate) fn lazy_if(mut self, is_lazy: bool) -> Self {
-        if is_lazy {
-            self.decorators.insert(0, LAZY);
-        }
-        self
-    }
-}
-
-/// Marks a lazy function. [`Function`] is released, so it cannot get a field for that.
-const LAZY: Expr = Expr { kind: ExprKind::Null, span: Span { start: 0, end: 0 } };
 
 /// A class, an enum, or a Ruby module.
 #[derive(Clone, PartialEq, Debug)]

@@ -14,7 +14,6 @@ pub struct Error {
 
 /// What is wrong with a source file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ErrorKind {
     /// It is not valid in its language.
     Syntax,

@@ -46,7 +46,7 @@ impl<'a> Pending<'a> {
     }
 
     fn function(&mut self, it: &'a Function) {
-        self.all(it.written_decorators());
+        self.all(&it.decorators);
         for parameter in &it.parameters {
             self.declaration(parameter);
         }

@@ -277,7 +277,7 @@ fn response(function: &Function) -> Option<OnFailure> {
         }
     }
     // An exception fails the whole batch, and a decorator can replace the response.
-    is_certain &= function.written_decorators().is_empty() && !walk(&function.body).any(is_throw);
+    is_certain &= function.decorators.is_empty() && !walk(&function.body).any(is_throw);
     match (reports, nests) {
         (true, false) if !may_be_malformed(&function.body) => Some(OnFailure::Reports),
         (true, _) => Some(OnFailure::MayReport),

@@ -218,7 +218,7 @@ impl<'a> Evaluator<'a> {
             self.heap.expose(receiver, &unknown(&call.name).at(call.span));
         }
         let before = self.file().text().get(..call.whole.from).unwrap_or_default();
-        let is_pending = function.is_lazy() && !before.ends_with("await ");
+        let is_pending = function.is_lazy && !before.ends_with("await ");
         if self.frame.guard.is_certain() && self.active.is_empty() && !is_pending {
             let definitions = self.frame.definition.iter().flat_map(|it| it.ancestors());
             let caller = { definitions }.find(|it| it.kind != DefinitionKind::Class).map(|it| it.whole);

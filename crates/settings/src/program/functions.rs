@@ -76,7 +76,7 @@ impl<'a> Evaluator<'a> {
         });
         let definition = Definition { parameters: parameters.collect(), ..self.definition(kind, name, span) };
         let definition = self.register(definition);
-        self.decorate(function.written_decorators(), &Role::Decorates(Rc::clone(&definition)));
+        self.decorate(&function.decorators, &Role::Decorates(Rc::clone(&definition)));
         let class = definition.parent.as_ref().filter(|it| it.kind == DefinitionKind::Class);
         let is_constructor = class
             .is_some_and(|it| it.name == name || matches!(name, "constructor" | "__init__" | "initialize"));
@@ -246,8 +246,7 @@ impl<'a> Evaluator<'a> {
         let cost = whole.to.saturating_sub(whole.from) + arguments.named.len() * function.parameters.len();
         if self.depth > MAX_CALL_DEPTH
             || self.active.contains(&whole)
-            || (self.language == Language::Python
-                && !function.written_decorators().iter().all(is_transparent))
+            || (self.language == Language::Python && !function.decorators.iter().all(is_transparent))
             || !self.heap.spend(cost)
         {
             return None;

@@ -173,7 +173,7 @@ pub(crate) fn peek(file: &SourceFile, language: Language, sources: &Sources) -> 
         parse_text(file, language).map(Rc::new).map_err(|error| SyntaxError {
             kind: match error.kind {
                 syntax::ErrorKind::TooDeep => ErrorKind::CodeTooDeep,
-                _ => ErrorKind::InvalidCode,
+                syntax::ErrorKind::Syntax => ErrorKind::InvalidCode,
             },
             at: file.text().floor_char_boundary(error.at),
         })
@@ -184,11 +184,9 @@ pub(crate) fn peek(file: &SourceFile, language: Language, sources: &Sources) -> 
 fn parse_text(file: &SourceFile, language: Language) -> Result<Module, syntax::Error> {
     let (text, is_named) = (file.text(), Language::of(&file.name) == Some(language));
     match language {
-        Language::Python => syntax::python::parse_marking_lazy(text),
+        Language::Python => syntax::python::parse(text),
         Language::Ruby => syntax::ruby::parse(text),
-        Language::JavaScript => {
-            syntax::javascript::parse_marking_lazy(text, if is_named { &file.name } else { "" })
-        }
+        Language::JavaScript => syntax::javascript::parse(text, if is_named { &file.name } else { "" }),
         Language::Jvm if is_named => syntax::jvm::parse(text, file.extension() == Some("kt")),
         Language::Jvm => syntax::jvm::parse_snippet(text),
     }

@@ -183,7 +183,7 @@ pub fn space(text: &str, mut at: usize, with_lines: bool) -> usize {
 }
 
 /// The content span and end offset of the heredoc that starts at `at`; `None` if none starts there.
-pub fn heredoc_end(text: &str, at: usize) -> Option<(Span, usize)> {
+pub(crate) fn heredoc_end(text: &str, at: usize) -> Option<(Span, usize)> {
     let rest = text[at..].strip_prefix("<<")?;
     let mark = word(rest.strip_prefix('-').unwrap_or(rest));
     let start = at + text[at..].find('\n')? + 1;

@@ -25,19 +25,6 @@ use std::cell::Cell;
 ///
 /// If the text is not valid, or is nested too deeply.
 pub fn parse(text: &str, file_name: &str) -> Result<Module, Error> {
-    module(text, file_name, false)
-}
-
-/// Like [`parse`], and marks the [lazy](crate::ast::Function::is_lazy) functions.
-///
-/// # Errors
-///
-/// As for [`parse`].
-pub fn parse_marking_lazy(text: &str, file_name: &str) -> Result<Module, Error> {
-    module(text, file_name, true)
-}
-
-fn module(text: &str, file_name: &str, marks_lazy: bool) -> Result<Module, Error> {
     let (javascript, typescript) = (SourceType::mjs(), SourceType::ts().with_module(true));
     // Each dialect, and whether it has JSX. Babel also accepts types and parameter decorators in JavaScript files.
     let dialects = match file_name.rsplit_once('.').map(|it| it.1) {
@@ -48,7 +35,7 @@ fn module(text: &str, file_name: &str, marks_lazy: bool) -> Result<Module, Error
     };
     let mut furthest = 0;
     for &(source_type, has_jsx) in dialects {
-        match parse_as(text, source_type, has_jsx, marks_lazy) {
+        match parse_as(text, source_type, has_jsx) {
             Err(Error { kind: ErrorKind::Syntax, at }) => furthest = furthest.max(at),
             result => return result,
         }
@@ -56,7 +43,7 @@ fn module(text: &str, file_name: &str, marks_lazy: bool) -> Result<Module, Error
     Err(syntax_error(text.floor_char_boundary(furthest)))
 }
 
-fn parse_as(text: &str, source_type: SourceType, has_jsx: bool, marks_lazy: bool) -> Result<Module, Error> {
+fn parse_as(text: &str, source_type: SourceType, has_jsx: bool) -> Result<Module, Error> {
     let (code, comments) = scanner::scan(text, has_jsx)?;
     let allocator = Allocator::default();
     let options = ParseOptions {
@@ -70,7 +57,7 @@ fn parse_as(text: &str, source_type: SourceType, has_jsx: bool, marks_lazy: bool
         let label = parsed.diagnostics.errors().last().and_then(|it| it.labels.first());
         return Err(syntax_error(label.map_or(0, |it| it.offset() as usize)));
     }
-    let lowering = Lowering { text, code: &code, depth: Cell::new(0), too_deep: Cell::new(None), marks_lazy };
+    let lowering = Lowering { text, code: &code, depth: Cell::new(0), too_deep: Cell::new(None) };
     let body = lowering.statements(&parsed.program.body);
     match lowering.too_deep.get() {
         Some(at) => Err(Error { kind: ErrorKind::TooDeep, at }),
@@ -90,7 +77,6 @@ struct Lowering<'t> {
     code: &'t str,
     depth: Cell<u32>,
     too_deep: Cell<Option<usize>>,
-    marks_lazy: bool,
 }
 
 impl Lowering<'_> {

@@ -133,8 +133,8 @@ impl Lowering<'_> {
             body,
             decorators: Vec::new(),
             returns: annotation(node.return_type.as_deref()),
+            is_lazy: node.r#async || node.generator,
         }
-        .lazy_if(self.marks_lazy && (node.r#async || node.generator))
     }
 
     pub(super) fn arrow(&self, node: &js::ArrowFunctionExpression) -> Function {
@@ -151,7 +151,7 @@ impl Lowering<'_> {
             body,
             decorators: Vec::new(),
             returns: annotation(node.return_type.as_deref()),
+            is_lazy: node.r#async,
         }
-        .lazy_if(self.marks_lazy && node.r#async)
     }
 }

@@ -15,7 +15,7 @@ fn is_among(word: &str, words: &str) -> bool {
 }
 
 pub(super) fn function(name: String, parameters: Vec<Declaration>, body: Vec<Stmt>) -> Function {
-    Function { name, parameters, body, decorators: Vec::new(), returns: None }
+    Function { name, parameters, body, decorators: Vec::new(), returns: None, is_lazy: false }
 }
 
 pub(super) fn variable(target: Expr) -> Declaration {

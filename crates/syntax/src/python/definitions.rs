@@ -26,9 +26,7 @@ impl Parser<'_> {
         let outer = std::mem::take(&mut self.has_yield);
         let body = self.block(Vec::new())?;
         let is_lazy = std::mem::replace(&mut self.has_yield, outer) || is_async;
-        Ok(StmtKind::Function(Box::new(
-            Function { name, parameters, body, decorators, returns }.lazy_if(is_lazy && self.marks_lazy),
-        )))
+        Ok(StmtKind::Function(Box::new(Function { name, parameters, body, decorators, returns, is_lazy })))
     }
 
     fn class(&mut self, decorators: Vec<Expr>) -> Result<StmtKind, Error> {
@@ -72,8 +70,14 @@ impl Parser<'_> {
         let body_start = self.start();
         let value = self.expression()?;
         let body = vec![self.stmt(body_start, StmtKind::Return(Some(value)))?];
-        let function =
-            Function { name: String::new(), parameters, body, decorators: Vec::new(), returns: None };
+        let function = Function {
+            name: String::new(),
+            parameters,
+            body,
+            decorators: Vec::new(),
+            returns: None,
+            is_lazy: false,
+        };
         self.expr(start, ExprKind::Function(Box::new(function)))
     }
 

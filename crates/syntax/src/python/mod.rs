@@ -32,21 +32,9 @@ const KEYWORDS: [&str; 35] = [
 /// # Errors
 /// If the text is not Python, or is nested too deeply.
 pub fn parse(text: &str) -> Result<Module, Error> {
-    module(text, false)
-}
-
-/// Like [`parse`], and marks the [lazy](crate::ast::Function::is_lazy) functions.
-///
-/// # Errors
-/// As for [`parse`].
-pub fn parse_marking_lazy(text: &str) -> Result<Module, Error> {
-    module(text, true)
-}
-
-fn module(text: &str, marks_lazy: bool) -> Result<Module, Error> {
     let (tokens, comments) = lexer::tokenize(text)?;
     let mut parser =
-        Parser { text, tokens, next: 0, end: 0, depth: 0, heights: Vec::new(), has_yield: false, marks_lazy };
+        Parser { text, tokens, next: 0, end: 0, depth: 0, heights: Vec::new(), has_yield: false };
     let mut body = Vec::new();
     while parser.kind() != Kind::End {
         parser.statement(&mut body)?;
@@ -66,7 +54,6 @@ struct Parser<'a> {
     heights: Vec<(usize, u32)>,
     /// Whether the current function has had a `yield`.
     has_yield: bool,
-    marks_lazy: bool,
 }
 
 impl<'a> Parser<'a> {

@@ -137,5 +137,12 @@ impl Parser<'_> {
 }
 
 fn function(name: &str, parameters: Vec<Declaration>, body: Vec<Stmt>) -> Function {
-    Function { name: name.to_owned(), parameters, body, decorators: Vec::new(), returns: None }
+    Function {
+        name: name.to_owned(),
+        parameters,
+        body,
+        decorators: Vec::new(),
+        returns: None,
+        is_lazy: false,
+    }
 }
