@@ -1,7 +1,7 @@
 // From a paste of 2,000 lines of settings to the first finding on the screen. Results are asserted, times only printed.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Report } from '../../web/src/core/types/settings.ts';
+import type { ConfigScreen } from '../../web/src/core/types/settings.ts';
 import { en } from '../../web/src/ui/text/en.ts';
 import { sized } from './benchmark.ts';
 import { expect, test, whole } from './lab.ts';
@@ -40,8 +40,8 @@ test('the first finding of many settings', async ({ page }) => {
         await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
         if (!said?.isConnected) throw new Error('there is no verdict');
         const seen = performance.now() - start;
-        const report = ((await step) as CustomEvent<{ answer: { Ok?: Report } }>).detail.answer.Ok;
-        return { answered: time, seen, flagged: report?.hearings.filter(({ findings }) => findings.some(({ code }) => code === 'run_outlives_lease')).length };
+        const { analysis } = ((await step) as CustomEvent<{ answer: Pick<ConfigScreen, 'analysis'> }>).detail.answer;
+        return { answered: time, seen, flagged: analysis?.queues.filter(({ diagnostics }) => diagnostics.some(({ rule }) => rule === 'run_outlives_lease')).length };
       }, { text, verdict: en.answer.title }),
     );
   }

@@ -7,7 +7,7 @@ use js_sys::{Array, Error, Uint8Array};
 use report::Language;
 use report::config::{DiagnosticText, Totals, caveat_messages, describe_error, localize, question_message};
 use serde::Serialize;
-use settings::{Analysis, Fix, FixedFile, Input, Options, Refusal, Report, Rule, Severity};
+use settings::{Analysis, Fix, FixedFile, Input, Options, Rule, Severity};
 use std::collections::BTreeSet;
 use wasm_bindgen::prelude::*;
 
@@ -19,8 +19,6 @@ pub struct ConfigScreen<'a> {
     totals: Option<Totals>,
     /// The error that prevented the analysis; null if it succeeded.
     error: Option<&'a settings::Error>,
-    /// The result in the released format, for the custom element's step event.
-    answer: Result<Report, Refusal>,
     en: ConfigMessages,
     th: ConfigMessages,
 }
@@ -176,7 +174,6 @@ impl ConfigAnalyzer {
             analysis: outcome.ok(),
             totals: outcome.ok().map(Totals::of),
             error: outcome.err(),
-            answer: outcome.map_err(|it| Refusal::from(it.clone())).and_then(Report::try_from),
             en: self.translate(Language::En),
             th: self.translate(Language::Th),
         })

@@ -1,4 +1,4 @@
-//! The fixes of `dlq-lab settings` are valid, effective and lose no data, and what was not read is not clean.
+//! The fixes of `dlq-lab config` are valid, effective and lose no data, and what was not read is not clean.
 
 use serde_json::{Value, json};
 use std::io::Write as _;
@@ -13,7 +13,7 @@ macro_rules! sample {
 /// The exit status and the standard output.
 fn run(text: &str, flags: &[&str]) -> (i32, String) {
     let mut program = Command::new(env!("CARGO_BIN_EXE_dlq-lab"))
-        .arg("settings")
+        .arg("config")
         .args(flags)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -27,23 +27,23 @@ fn run(text: &str, flags: &[&str]) -> (i32, String) {
 
 fn findings(text: &str) -> Vec<Value> {
     let report: Value = serde_json::from_str(&run(text, &["--json"]).1).expect(text);
-    report["hearings"]
+    report["queues"]
         .as_array()
         .unwrap()
         .iter()
-        .flat_map(|it| it["findings"].as_array().unwrap().clone())
+        .flat_map(|it| it["diagnostics"].as_array().unwrap().clone())
         .collect()
 }
 
 fn codes(text: &str) -> Vec<String> {
-    findings(text).iter().map(|it| it["code"].as_str().unwrap().to_owned()).collect()
+    findings(text).iter().map(|it| it["rule"].as_str().unwrap().to_owned()).collect()
 }
 
 /// Applies the fix of the first finding with this code, which must remove that finding.
 fn fixed(text: &str, code: &str) -> String {
-    let finding = findings(text).into_iter().find(|it| it["code"] == code).expect(text);
-    let part = |name: &str| finding["mend"][name].as_str().expect(text);
-    let result = text.replacen(part("old"), part("new"), 1);
+    let finding = findings(text).into_iter().find(|it| it["rule"] == code).expect(text);
+    let part = |name: &str| finding["fix"]["changes"][0][name].as_str().expect(text);
+    let result = text.replacen(part("before"), part("after"), 1);
     let count = |text| codes(text).iter().filter(|it| *it == code).count();
     assert!(count(&result) < count(text), "{result}");
     result
@@ -60,7 +60,7 @@ fn a_source_connector_is_never_told_to_skip_records() {
         "errors.tolerance=none\n",
     ] {
         assert_eq!(codes(text), ["poison_blocks"], "{text}");
-        assert_eq!(findings(text)[0]["mend"], Value::Null, "{text}");
+        assert_eq!(findings(text)[0]["fix"], Value::Null, "{text}");
     }
     let text = fixed(sample!("source-connector-after-fix.json"), "no_letters");
     assert!(text.contains(r#""errors.tolerance": "none""#));
@@ -203,7 +203,7 @@ fn an_unsupported_pattern_is_a_question_and_no_pass() {
         let text = definitions(pattern);
         let (status, output) = run(&text, &[]);
         assert!(status == 1 && output.contains("policy:dlx/orders=yes"), "{pattern}: {output}");
-        assert_eq!(findings(&text)[0]["mend"], Value::Null);
+        assert_eq!(findings(&text)[0]["fix"], Value::Null);
         assert_eq!(run(&text, &["--answer", "policy:dlx/orders=yes"]).0, 0);
     }
 }

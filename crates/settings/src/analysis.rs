@@ -109,7 +109,6 @@ pub struct QueueReport {
 /// The overall result for a queue.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum QueueStatus {
     /// It has an error or a warning.
@@ -181,7 +180,6 @@ pub struct Diagnostic {
 /// The quantities that a diagnostic's message reports, such as the time until the harm occurs.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Copy, Default)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Measure {
     /// The harm occurs after this duration.
     pub after: Option<i64>,
@@ -200,7 +198,6 @@ impl Measure {
 /// An operating condition that the config does not state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Assumption {
     /// What is assumed, such as `outage`. The set is open.
     pub id: &'static str,
@@ -235,7 +232,6 @@ impl Assumption {
 /// A setting as it was read.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct ConfigValue {
     /// What it controls.
     pub id: SettingId,
@@ -248,7 +244,6 @@ pub struct ConfigValue {
 /// Where a value comes from.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 #[serde(rename_all = "snake_case")]
 pub enum Origin {
     /// It is set in an input.
@@ -264,7 +259,6 @@ pub enum Origin {
 /// A setting that an answer can override, to see the effect of another value.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Adjustable {
     /// The key in [`Options::answers`](crate::Options::answers).
     pub id: String,
@@ -279,7 +273,6 @@ pub struct Adjustable {
 /// Something that the inputs do not say and that could change the result.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct OpenQuestion {
     /// The key in [`Options::answers`](crate::Options::answers); `value:NAME` for an unresolved value.
     pub id: String,
@@ -306,7 +299,6 @@ pub struct OpenQuestion {
 /// The findings that an answer would add.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Consequence {
     /// The answer.
     pub answer: Answer,
@@ -318,7 +310,7 @@ pub struct Consequence {
 
 /// The type of an answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Kind"))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum AnswerKind {
     /// Yes (1) or no (0).

@@ -84,14 +84,9 @@ pub fn analyze_with_regex(
     regex: RegexEngine,
 ) -> Result<Analysis, Error> {
     let mut engine = Engine::new(options, regex)?;
-    let analysis = engine.run(inputs)?;
+    let parts = engine.units(inputs).iter().map(|unit| check_and_verify(&mut engine, unit)).collect();
+    let analysis = engine.merge(inputs, parts)?;
     engine.validate(analysis)
-}
-
-/// Runs the analysis for the released [`judge`](crate::judge), which accepts any answer ID.
-pub(crate) fn run(inputs: &[Input], answers: &Answers, bounds: Bounds) -> Result<Analysis, Error> {
-    Engine { answers: answers.clone(), bounds, ..Engine::new(&Options::default(), builtin_engine)? }
-        .run(inputs)
 }
 
 /// The state that all units (independent groups of inputs) of one run share.
@@ -145,11 +140,6 @@ impl<'a> Engine<'a> {
             has_queues: false,
             omits_previews: false,
         })
-    }
-
-    fn run(&mut self, inputs: &[Input]) -> Result<Analysis, Error> {
-        let parts = self.units(inputs).iter().map(|unit| check_and_verify(self, unit)).collect();
-        self.merge(inputs, parts)
     }
 
     pub(crate) fn units<'i>(&mut self, inputs: &[Input<'i>]) -> Vec<Vec<Input<'i>>> {

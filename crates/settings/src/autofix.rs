@@ -16,7 +16,6 @@ const MAX_TRIALS: usize = 4;
 
 /// The result of [`apply_fixes`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Fixed {
     /// The files that changed, sorted by name.
     pub files: Vec<FixedFile>,

@@ -7,7 +7,6 @@ use serde::Serialize;
 /// Something that a result assumed or did not check. It does not change the status.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Caveat {
     /// Its kind, such as `env_fallback`. The set is open.
     pub id: &'static str,

@@ -186,6 +186,11 @@ impl Error {
         }
     }
 
+    /// The warning for a path that the caller could not read, and that may therefore hide a queue.
+    pub fn unread_path(kind: ErrorKind, path: &str, is_test: bool) -> Self {
+        Error { is_unread: !is_test, ..Error::new(kind, path) }
+    }
+
     pub(crate) fn about(self, subject: &str) -> Self {
         Error { subject: Some(subject.to_owned()), ..self }
     }
@@ -194,11 +199,6 @@ impl Error {
     pub fn code(&self) -> &'static str {
         self.kind.code()
     }
-}
-
-/// The warning for a path that the caller could not read, and that may therefore hide a queue.
-pub fn unread_path(kind: ErrorKind, path: &str, is_test: bool) -> Error {
-    Error { is_unread: !is_test, ..Error::new(kind, path) }
 }
 
 impl fmt::Display for Error {

@@ -24,7 +24,7 @@ pub(crate) enum Fact {
 
 /// The user's answers, by question ID: a number in the unit of the setting, or 1 for yes and 0 for no.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Answers(Vec<(String, i64, Usage)>);
+pub(crate) struct Answers(Vec<(String, i64, Usage)>);
 
 /// Whether a reader looked an answer up. Clones share it, and it is not part of the answer's value.
 #[derive(Clone, Debug, Default)]
@@ -40,7 +40,7 @@ impl Eq for Usage {}
 
 impl Answers {
     /// Stores an answer, replacing any earlier one to the same question.
-    pub fn give(&mut self, id: &str, answer: i64) {
+    pub(crate) fn give(&mut self, id: &str, answer: i64) {
         self.0.retain(|(it, ..)| it != id);
         self.0.push((id.to_owned(), answer.clamp(-MAX_ANSWER, MAX_ANSWER), Usage::default()));
     }

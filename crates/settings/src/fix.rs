@@ -9,7 +9,6 @@ use serde::Serialize;
 /// A change that resolves a diagnostic. Apply all of its edits or none.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Fix {
     /// The ID of the rule that it is for.
     pub rule: &'static str,
@@ -30,7 +29,6 @@ pub struct Fix {
 /// Whether a fix may be applied without review, and why not.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Copy)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 #[serde(rename_all = "snake_case")]
 pub enum Applicability {
     /// The edits are sufficient.
@@ -48,7 +46,6 @@ pub enum Applicability {
 /// The part of a fix that is in one file. Its texts use that file's line ends.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct FileChange {
     /// The name of the input.
     pub file: String,
@@ -65,7 +62,6 @@ pub struct FileChange {
 /// Replaces a range of text, which is empty for an insertion.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct TextEdit {
     /// The range.
     pub location: Location,

@@ -71,8 +71,8 @@ mod replay;
 mod unknowns;
 mod link;
 
-mod compat;
-
+use bounds::Bounds;
+use fact::Answers;
 use syntax::tree;
 
 pub use analysis::{
@@ -90,24 +90,10 @@ pub use link::text_of;
 pub use order::{Event, Step};
 pub use pattern::{RegexEngine, RegexMatcher};
 pub use references::referenced_files;
-pub use relevance::{is_candidate, is_relevant, names_queue_system};
+pub use relevance::{has_template_extension, is_candidate, is_relevant, names_queue_system};
 pub use replay::Margins;
 pub use rewrite::FixedFile;
 pub use rules::{Example, Harm, Rule, Severity, Text};
 pub use scanner::Input;
 pub use setting::SettingId;
 pub use source::{Location, MAX_FILE_SIZE, MAX_PLAN_SIZE, size_limit};
-
-pub use bounds::Bounds;
-pub use compat::{
-    Addition, Code, Finding, Format, Hearing, Kind, Mend, Name, Question, Refusal, RefusalCode, Refused,
-    Report, Setting, Source, Turn, judge,
-};
-pub use fact::Answers;
-
-/// For the CLI. It is not released.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::error::unread_path;
-    pub use crate::relevance::has_template_extension;
-}

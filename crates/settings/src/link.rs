@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 /// The prefix of every link.
 const HEAD: &str = "1.settings.";
 
-/// Each setting's one-character key, and the divisor that gives its unit in a link. A released key must never change meaning.
+/// Each setting's one-character key, and the divisor that gives its unit in a link. Stored links depend on both.
 const LETTERS: [(char, SettingId, i64); 11] = [
     ('l', SettingId::VISIBILITY_TIMEOUT, 1000),
     ('t', SettingId::HANDLER_TIMEOUT, 1000),

@@ -6,7 +6,6 @@ use scanner::decode;
 
 /// A file after fixes were applied.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct FixedFile {
     /// The name of the input.
     pub name: String,

@@ -15,7 +15,9 @@ fn ignored_excluded_and_unrelated_files_are_left_out() {
         ("infra/main.tf", CLEAN),
     ]);
     assert_eq!(repository.run(". infra/ ./infra/main.tf --json").json()["files"], json!(["infra/main.tf"]));
-    assert_eq!(repository.run("infra/main.tf --json").json()["format"], "terraform");
+    let one_file = repository.run("infra/main.tf --json").json();
+    assert_eq!(one_file["queues"][0]["system"], "terraform");
+    assert_eq!(one_file, repository.run("infra --json").json());
     Run::new(&repository.path("infra"), ".").assert_prints(0, &["No issues found", "Checked 1 queue "]);
     for line in ["build", "infra/legacy/a.tf", ". --isolated"] {
         repository.run(line).assert_prints(1, &["no_letters"]);

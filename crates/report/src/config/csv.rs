@@ -5,7 +5,7 @@ use crate::{CsvWriter, Language};
 use settings::Analysis;
 use std::io::{self, Write};
 
-/// `line`, `new` and `fix_file` describe the fix. Released columns keep their position.
+/// `line`, `new` and `fix_file` describe the fix. Scripts may read columns by position, so add new ones at the end.
 const COLUMNS: [&str; 11] =
     ["queue", "harm", "code", "what", "from", "line", "new", "fix_file", "severity", "file", "finding_line"];
 

@@ -14,7 +14,7 @@ pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Writ
         let level = match diagnostic.severity {
             Severity::Error => "error",
             Severity::Warning => "warning",
-            _ => "notice",
+            Severity::Note => "notice",
         };
         let (rule, text) = (diagnostic.rule, DiagnosticText::with_flags(diagnostic, language));
         let title = property(&format!("{} ({})", localize(rule.title, language), rule.id));

@@ -22,7 +22,6 @@ pub(super) static MESSAGES: Catalog = Catalog::new(
 /// A diagnostic in one language. It contains no text from the input.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct DiagnosticText {
     /// What goes wrong, with its threshold.
     pub message: String,
@@ -244,7 +243,10 @@ pub(super) fn fix_title(fix: &Fix, language: Language) -> String {
         (Applicability::Safe, _) => "fix.safe",
         (Applicability::Manual, None) => "fix.manual",
         (Applicability::Manual, Some(_)) => "fix.manual_unsafe",
-        _ => "fix.unsafe",
+        (
+            Applicability::NeedsHandlerChange | Applicability::NeedsPermission | Applicability::NeedsDecision,
+            _,
+        ) => "fix.unsafe",
     };
     let risk =
         fix.risk.map(|it| MESSAGES.format(language, &format!("fix_risks.{it}"), &[])).unwrap_or_default();

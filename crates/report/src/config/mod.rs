@@ -13,7 +13,6 @@ mod summary;
 mod text;
 
 pub use explain::{explain, explain_all};
-pub use json::write_project_json;
 pub use messages::{
     DiagnosticText, caveat_messages, describe_error, error_message, localize, problem_line, question_message,
 };

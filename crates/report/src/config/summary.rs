@@ -42,7 +42,7 @@ impl Totals {
             let outcome = match queue.status {
                 QueueStatus::Undecidable { .. } => Outcome::Undecidable,
                 QueueStatus::Findings => Outcome::Findings,
-                _ => Outcome::Clean,
+                QueueStatus::Clean => Outcome::Clean,
             };
             let key = (&queue.location.file, queue.location.line, &queue.name);
             functions.extend(queue.is_function.then_some(key));

@@ -14,7 +14,6 @@ const MAX_LISTED: usize = 5;
 
 /// What a text report shows in full. By default, a note has no source line or fix, and long lists are shortened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Detail {
     /// Whether notes are shown like other findings.
     pub notes: bool,
@@ -124,7 +123,7 @@ fn render(finding: &Finding, options: Options) -> String {
     let level = match diagnostic.severity {
         Severity::Error => Level::ERROR,
         Severity::Warning => Level::WARNING,
-        _ => Level::NOTE,
+        Severity::Note => Level::NOTE,
     };
     let (file, line) = (file_name(&diagnostic.location.file), diagnostic.location.line as usize);
     let name = finding.subject(options);

@@ -2,7 +2,6 @@
 
 /// Two versions of one file: the rule reports the bad one, and accepts the good one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Example {
     /// The name of the file.
     pub file: &'static str,

@@ -53,7 +53,7 @@ impl Rule {
     }
 
     /// The URL of a system's own documentation of this behavior.
-    pub fn documentation(&self, system: &str) -> Option<&'static str> {
+    pub(crate) fn documentation(&self, system: &str) -> Option<&'static str> {
         let key = if is_aws(system) { "aws" } else { system };
         self.references.iter().chain(GENERAL_REFERENCES).find(|(it, _)| *it == key).map(|(_, url)| *url)
     }
@@ -90,7 +90,6 @@ impl Serialize for Rule {
 
 /// A text in each language.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Text {
     /// English.
     pub en: &'static str,
@@ -101,7 +100,6 @@ pub struct Text {
 /// How serious a diagnostic is, in ascending order.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Copy, PartialOrd, Ord, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 #[serde(rename_all = "snake_case")]
 pub enum Severity {
     /// Informational; it does not fail a run.

@@ -81,7 +81,7 @@ export class SettingsLabElement extends ToolShell {
     this.#reveals = this.#session.reveals;
   }
 
-  #checked({ screen: { answer, totals }, changed }: Checked, change: Change | undefined): void {
+  #checked({ screen: { analysis, error, totals }, changed }: Checked, change: Change | undefined): void {
     const link = change?.kind === 'link' ? change.link : '';
     const text = link && changed?.files[0]?.text;
     // The user's config enters the address only on Share, and leaves it with the next change.
@@ -94,7 +94,8 @@ export class SettingsLabElement extends ToolShell {
     const summary = { queues, errors, warnings, notes, undecidable };
     // The learner can click into the editor before the example's result arrives.
     const isInitial = this.isUntouched || !!link || (this.isLoading && this.#session.project === this.#example);
-    tell.step(this, { answer: text ? { ...answer, text } : answer, link: '', summary }, isInitial);
+    const answer = text ? { analysis, error, text } : { analysis, error };
+    tell.step(this, { answer, link: '', summary }, isInitial);
   }
 
   /** Replaces the worker after a panic. The input is kept. */

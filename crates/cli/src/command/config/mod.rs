@@ -11,12 +11,11 @@ use super::{Arguments, Context, Error, Status, Subcommand, excludes, paths};
 use config_file::ConfigFile;
 use project::Project;
 use report::Format;
-use report::config::{Detail, describe_error, explain, explain_all, write_project_json, write_text};
+use report::config::{Detail, describe_error, explain, explain_all, write_text};
 use settings::{Analysis, ErrorKind, Options, Severity, analyze};
 
 pub(super) static COMMAND: Subcommand = Subcommand {
     name: "config",
-    aliases: &["settings"],
     messages: report::Catalog::new(
         include_str!("../../../messages/config.en.json"),
         include_str!("../../../messages/config.th.json"),
@@ -128,17 +127,15 @@ impl Check<'_> {
     fn print(&self, analysis: &Analysis) -> Result<(), Error> {
         let Check { arguments, context, .. } = self;
         // Whatever can fail the run is shown in full.
-        let mut detail = Detail::default();
-        detail.notes = arguments.has("verbose") || options::fail_on(arguments) == Severity::Note;
-        detail.unknowns = arguments.has("verbose") || arguments.has("strict");
+        let detail = Detail {
+            notes: arguments.has("verbose") || options::fail_on(arguments) == Severity::Note,
+            unknowns: arguments.has("verbose") || arguments.has("strict"),
+        };
         context.print(|output| match arguments.format() {
             Format::Text => {
                 write_text(analysis, detail, context.options, output)?;
                 output.write_all(fixes::hints(analysis, arguments, context).as_bytes())?;
                 output.write_all(self.exclude_hints(analysis).as_bytes())
-            }
-            Format::Json if self.project.has_directory => {
-                write_project_json(analysis, context.options.language, output)
             }
             format => report::config::write(analysis, format, &context.options, output),
         })

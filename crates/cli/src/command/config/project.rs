@@ -141,7 +141,7 @@ impl Project {
                         ErrorKind::FileTooLarge => settings::ErrorKind::TooLarge,
                         _ => settings::ErrorKind::CannotRead,
                     };
-                    self.unreadable.push(settings::internal::unread_path(kind, name, is_test));
+                    self.unreadable.push(settings::Error::unread_path(kind, name, is_test));
                 }
             }
             self.seen.insert(absolute);
