@@ -126,8 +126,7 @@ struct JsonPayload {
 impl JsonPayload {
     fn read(text: &[u8]) -> Self {
         let mut payload = JsonPayload::default();
-        let rest =
-            canonical::internal::canonical_json_keeping(text, &mut |name, value| payload.sort(name, value));
+        let rest = canonical::canonical_json_keeping(text, &mut |name, value| payload.sort(name, value));
         JsonPayload { rest: rest.ok(), ..payload }
     }
 

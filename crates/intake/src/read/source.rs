@@ -89,8 +89,8 @@ pub(crate) fn encoding(decoded: &Decoded<'_>) -> Encoding {
     match decoded.encoding {
         scanner::Encoding::Utf16Le => Encoding::Utf16LittleEndian,
         scanner::Encoding::Utf16Be => Encoding::Utf16BigEndian,
-        _ if decoded.has_bom => Encoding::Utf8WithMark,
-        _ => Encoding::Utf8,
+        scanner::Encoding::Utf8 if decoded.has_bom => Encoding::Utf8WithMark,
+        scanner::Encoding::Utf8 => Encoding::Utf8,
     }
 }
 

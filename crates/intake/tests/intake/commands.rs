@@ -2,7 +2,8 @@
 
 #![expect(clippy::disallowed_methods, reason = "the tests read their tables from files")]
 
-use intake::{Decision, Part, read, resend};
+use crate::reading::{command_if_passed, read};
+use intake::Part;
 use serde::{Deserialize, Serialize};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
@@ -59,25 +60,12 @@ fn table<T: for<'de> Deserialize<'de>>(file: &str) -> Vec<T> {
 }
 
 fn runs() -> Vec<Run> {
-    let passes = Decision {
-        gates: Vec::new(),
-        stopped: None,
-        reason: None,
-        operation: None,
-        age_seconds: None,
-        redrives: None,
-        redrives_after: None,
-        redrive_budget: None,
-        deletion: None,
-        waiting: 0,
-    };
     let run = |Case { name, server, paste }: Case| {
         let reading = read(paste.as_bytes(), None);
         let record = &reading.records[0];
-        let command =
-            resend(record, &passes, "body.bin").unwrap_or_else(|reason| panic!("{name}: {reason:?}"));
+        let command = command_if_passed(record).unwrap_or_else(|reason| panic!("{name}: {reason:?}"));
         let body = record.to_send().unwrap();
-        let sha256 = body.sha256.clone().or(body.span_sha256.clone()).unwrap();
+        let sha256 = body.digest().or(body.span_digest()).unwrap();
         let place = |part| record.source.iter().find(|origin| origin.part == part);
         let queue = place(Part::Queue).or(place(Part::Topic)).unwrap().value.clone();
         Run { name, server, command: command.command, queue, paste, body: body.bytes.clone(), sha256 }

@@ -1,9 +1,8 @@
 //! Tests which gate holds a message and why. Each case is a kind of mistake reported from real redrives.
 
-use intake::{
-    Basis, BodyEncoding, Decision, Ledger, Policy, Said, Statement, Why, decide, read, resend, siblings,
-};
-use lifecycle::{Gate, Verdict};
+use crate::reading::{details, read};
+use intake::{Basis, BodyEncoding, Ledger, Options, Policy, Said, Statement, Verdict, Why};
+use lifecycle::Gate;
 use sha2::{Digest as _, Sha256};
 use std::fmt::Write as _;
 
@@ -60,16 +59,17 @@ fn sqs(id: &str, body: &str) -> String {
 }
 
 /// The decision for each record of an export.
-fn decided(paste: &str, policy: &Policy, said: &Statement, ledger: &str) -> Vec<Decision> {
-    let mut reading = read(paste.as_bytes(), None);
-    assert!(!reading.records.is_empty(), "{paste}: {:?}", reading.refusal);
-    let encoding = said.body_encoding.as_ref().map(|said| said.value);
-    reading.records.iter_mut().for_each(|record| record.answer(encoding));
+fn decided(paste: &str, policy: &Policy, said: &Statement, ledger: &str) -> Vec<Verdict> {
     let (ledger, bad) = Ledger::read(ledger);
     assert!(bad.is_empty(), "{bad:?}");
-    let siblings = siblings(&reading.records, policy);
-    let records = reading.records.iter().zip(siblings);
-    records.map(|(record, sibling)| decide(record, policy, said, &ledger, sibling)).collect()
+    let mut options = Options::default();
+    (options.policy, options.statement, options.ledger) = (policy.clone(), said.clone(), Some(ledger));
+    for (term, value) in [("independent-queues", "yes"), ("who", "on call"), ("source", "TICKET-1")] {
+        options.terms.set(term, value).unwrap();
+    }
+    let details = details(paste.as_bytes(), &options);
+    assert!(!details.is_empty(), "{paste}");
+    details.into_iter().map(|it| it.verdict).collect()
 }
 
 /// The gate that holds the export's only record, and why.
@@ -79,10 +79,10 @@ fn held(paste: &str, policy: &Policy, said: &Statement, ledger: &str) -> Option<
     stop(&decisions[0])
 }
 
-fn stop(decision: &Decision) -> Option<(Gate, Why)> {
-    let judged = decision.gates.iter().find(|judged| judged.verdict == Verdict::Stopped);
+fn stop(decision: &Verdict) -> Option<(Gate, Why)> {
+    let judged = decision.gates.iter().find(|judged| judged.status == lifecycle::Verdict::Stopped);
     assert_eq!(judged.map(|judged| judged.gate), decision.stopped);
-    judged.map(|judged| (judged.gate, judged.why))
+    judged.map(|judged| (judged.gate, judged.reason.into()))
 }
 
 fn with_body(mut statement: Statement, body: &str) -> Statement {
@@ -143,9 +143,9 @@ fn without_statements_the_first_unknown_gate_holds_the_record() {
     assert_eq!(stop(&bare[0]), Some((Gate::Approval, Why::ApprovalUnknown)));
     // Evidence from the export cites its field. A fact without evidence is unknown.
     let of = |gate: Gate| bare[0].gates.iter().find(|judged| judged.gate == gate).unwrap();
-    assert_eq!((of(Gate::Quarantined).basis, of(Gate::Quarantined).holds), (Basis::Shown, Some(true)));
+    assert_eq!((of(Gate::Quarantined).basis, of(Gate::Quarantined).passes), (Basis::Shown, Some(true)));
     assert_eq!(of(Gate::Quarantined).path.as_deref(), Some("Attributes.DeadLetterQueueSourceArn"));
-    assert_eq!((of(Gate::RedriveBudget).basis, of(Gate::RedriveBudget).holds), (Basis::Unknown, None));
+    assert_eq!((of(Gate::RedriveBudget).basis, of(Gate::RedriveBudget).passes), (Basis::Unknown, None));
     assert_eq!(bare[0].age_seconds, Some(3_600));
     assert_eq!(bare[0].redrives, None, "a receive count is not a redrive count, and unknown is not zero");
 }
@@ -194,8 +194,8 @@ fn the_age_gate_checks_the_ttl_and_the_producers_expiry() {
     ] {
         let found = decided(&celery(expires), &loose, &statement, "");
         let age = found[0].gates.iter().find(|it| it.gate == Gate::Age).unwrap();
-        assert_eq!(age.why == Why::ProducerExpired, is_over, "{expires}");
-        assert_eq!(age.holds == Some(false), is_over, "{expires}");
+        assert_eq!(Why::from(age.reason) == Why::ProducerExpired, is_over, "{expires}");
+        assert_eq!(age.passes == Some(false), is_over, "{expires}");
     }
 }
 
@@ -262,13 +262,16 @@ fn a_job_stored_as_data_passes_by_id_or_by_canonical_hash() {
     let oban = r#"{"id":7,"worker":"W","queue":"q","state":"discarded","args":{"id":"a-1","schema_version":2},"attempt":3,"max_attempts":3,"errors":[{"at":"2026-03-14T11:00:00Z","attempt":3,"error":"boom"}],"inserted_at":"2026-03-14T10:00:00Z"}"#;
     let found = decided(oban, &policy, &favorable(), "");
     let body = found[0].gates.iter().find(|judged| judged.gate == Gate::Body).unwrap();
-    assert_eq!((body.holds, body.basis, body.why), (Some(true), Basis::Shown, Why::BodyIsTheOriginal));
+    assert_eq!(
+        (body.passes, body.basis, body.reason.into()),
+        (Some(true), Basis::Shown, Why::BodyIsTheOriginal)
+    );
     // An approved canonical hash is still checked.
     let canonical =
         Statement { original_canonical: said(sha256(br#"{"id":"a-1","schema_version":2}"#)), ..favorable() };
     let found = decided(oban, &policy, &canonical, "");
     let body = found[0].gates.iter().find(|judged| judged.gate == Gate::Body).unwrap();
-    assert_eq!((body.holds, body.why), (Some(true), Why::CanonicalIsTheOriginal));
+    assert_eq!((body.passes, body.reason.into()), (Some(true), Why::CanonicalIsTheOriginal));
 }
 
 #[test]
@@ -285,7 +288,7 @@ fn conflicting_bodies_are_all_held_and_one_identical_copy_passes() {
     for decision in &decisions[1..] {
         assert_eq!(stop(decision), Some((Gate::KnownEffect, Why::SecondCopy)));
     }
-    // The same operation at another consumer is not a duplicate.
+    // The same operation at an independent consumer is not a duplicate.
     let elsewhere = sqs("m-1", BODY).replace(":payments", ":invoices");
     let decisions =
         decided(&format!("[{},{elsewhere}]", sqs("m-1", BODY)), &policy, &with_body(favorable(), BODY), "");
@@ -310,7 +313,7 @@ fn the_budget_counts_ledger_redrives_not_delivery_attempts() {
     let replayed = r#"{"payload_bytes":2,"payload_encoding":"string","payload":"{}","properties":{"headers":{"NServiceBus.MessageId":"m","NServiceBus.FailedQ":"q","ServiceControl.Retry.UniqueMessageId":"u","x-death":[]}}}"#;
     let decisions = decided(replayed, &policy, &favorable(), "");
     let budget = decisions[0].gates.iter().find(|judged| judged.gate == Gate::RedriveBudget).unwrap();
-    assert_eq!((budget.holds, budget.why), (None, Why::LedgerBelowTheEvidence));
+    assert_eq!((budget.passes, budget.reason.into()), (None, Why::LedgerBelowTheEvidence));
 }
 
 #[test]
@@ -318,7 +321,7 @@ fn a_gate_reports_the_author_and_source_of_its_statement() {
     let decisions =
         decided(&sqs("m-1", BODY), &policy("body.operation_id"), &with_body(favorable(), BODY), "");
     let approval = decisions[0].gates.iter().find(|judged| judged.gate == Gate::Approval).unwrap();
-    let word = approval.said.as_ref().unwrap();
+    let word = approval.author.as_ref().unwrap();
     assert_eq!((word.who.as_str(), word.source.as_str(), word.when), ("on call", "TICKET-1", NOW));
     assert_eq!(approval.basis, Basis::Given);
     // A statement about one record overrides a statement about all records.
@@ -330,9 +333,9 @@ fn a_gate_reports_the_author_and_source_of_its_statement() {
     );
 }
 
-fn resent(paste: &str, decision: &Decision) -> Option<intake::Resend> {
+fn resent(paste: &str, decision: &Verdict) -> Option<intake::Resend> {
     let reading = read(paste.as_bytes(), None);
-    resend(&reading.records[0], decision, "dlq-lab-body-1.bin").ok()
+    reading.records[0].resend(&decision.into(), "dlq-lab-body-1.bin").ok()
 }
 
 #[test]

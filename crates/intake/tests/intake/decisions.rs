@@ -3,7 +3,8 @@
 #![expect(clippy::disallowed_methods, reason = "the tests read their tables from files")]
 
 use crate::pasted::{differences, table};
-use intake::{Ledger, Policy, Said, Statement, decide, read, resend, siblings};
+use crate::reading::{details, read};
+use intake::{Decision, Detail, Ledger, Options, Policy, Said, Statement};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use sha2::{Digest as _, Sha256};
@@ -134,6 +135,25 @@ fn statement(differs: &Map<String, Value>) -> Statement {
     serde_json::from_value(Value::Object(said.collect())).unwrap()
 }
 
+/// States each message's approved body: this text, its own body, or nothing. A hash in `options` takes precedence.
+fn state_originals(bytes: &[u8], original: Option<&str>, options: &mut Options) {
+    if options.statement.original_sha256.is_some() {
+        return;
+    }
+    for (index, Detail { message, .. }) in (0..).zip(details(bytes, options)) {
+        let hash = match original {
+            None => None,
+            Some("its own") => message.body().map(|body| sha256(&body.bytes)),
+            Some(text) => Some(sha256(text.as_bytes())),
+        };
+        let said =
+            |value| Said { value, who: "on call".to_owned(), source: "TICKET-1".to_owned(), when: NOW };
+        options
+            .overrides
+            .push((index, Statement { original_sha256: hash.map(said), ..Statement::default() }));
+    }
+}
+
 #[test]
 fn every_case_has_its_expected_decision() {
     let mut wrong = String::new();
@@ -146,31 +166,22 @@ fn every_case_has_its_expected_decision() {
             (None, None, Some(name)) => file("intake/faults", name),
             _ => panic!("{name}: a paste, a sample or a fault"),
         };
-        let mut reading = read(&bytes, None);
+        let reading = read(&bytes, None);
         wrong.push_str(&differences(&name, &serde_json::to_value(&reading).unwrap(), &row.reading));
         let terms = row.fault.as_deref().and_then(Terms::beside);
-        let policy = terms.as_ref().map_or_else(|| policy(&row.policy), |terms| terms.policy.clone());
         let (ledger, bad) = Ledger::read(&ledger);
         assert!(bad.is_empty(), "{name}");
+        let mut options = Options::default();
+        options.policy = terms.as_ref().map_or_else(|| policy(&row.policy), |terms| terms.policy.clone());
+        options.statement = terms.map_or_else(|| statement(&row.says), |terms| terms.common);
+        options.ledger = Some(ledger);
+        for (term, value) in [("independent-queues", "yes"), ("who", "on call"), ("source", "TICKET-1")] {
+            options.terms.set(term, value).unwrap();
+        }
+        state_originals(&bytes, original.as_deref(), &mut options);
         let mut found = Vec::new();
-        let common = terms.map_or_else(|| statement(&row.says), |terms| terms.common);
-        let encoding = common.body_encoding.as_ref().map(|said| said.value);
-        reading.records.iter_mut().for_each(|record| record.answer(encoding));
-        let records = &reading.records;
-        for (at, (record, beside)) in records.iter().zip(siblings(records, &policy)).enumerate() {
-            let mut said = common.clone();
-            let hash = match original.as_deref() {
-                None => None,
-                Some("its own") => record.body().map(|body| sha256(&body.bytes)),
-                Some(text) => Some(sha256(text.as_bytes())),
-            };
-            said.original_sha256 = said.original_sha256.or(hash.map(|value| Said {
-                value,
-                who: "on call".to_owned(),
-                source: "TICKET-1".to_owned(),
-                when: NOW,
-            }));
-            let decision = decide(record, &policy, &said, &ledger, beside);
+        for (at, Detail { message: record, verdict, .. }) in details(&bytes, &options).iter().enumerate() {
+            let decision = Decision::from(verdict);
             let actual = serde_json::to_value(&decision).unwrap();
             let stop = actual["gates"].as_array().unwrap().iter().find(|it| it["verdict"] == "stopped");
             found.push(
@@ -187,7 +198,7 @@ fn every_case_has_its_expected_decision() {
                     writeln!(wrong, "{name} {place}: expected {value}, found {there}").unwrap();
                 }
             }
-            let again = resend(record, &decision, "body.bin");
+            let again = record.resend(&decision, "body.bin");
             let reason = again.as_ref().err().map(|reason| serde_json::to_value(reason).unwrap());
             if let Some(expected) = &row.no_command
                 && reason.as_ref().and_then(Value::as_str) != Some(expected)

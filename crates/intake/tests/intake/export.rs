@@ -1,10 +1,9 @@
-//! Tests the streaming `Export` reader, and the backward-compatible `read` functions built on it.
+//! Tests the streaming `Export` reader.
 
 #![expect(clippy::disallowed_methods, reason = "the tests read sample files")]
 
-use intake::{
-    Export, Flaw, Format, Message, ReadErrorCode, Record, System, WarningCode, read, read_and_keep,
-};
+use crate::reading::read;
+use intake::{Export, Flaw, ReadErrorCode, System};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -36,23 +35,11 @@ fn bodies(text: &str) -> Vec<(u32, Result<String, Flaw>)> {
 }
 
 #[test]
-fn every_message_can_be_read_again_and_matches_its_record() {
+fn every_message_can_be_read_again() {
     for (path, bytes) in samples() {
-        let export = Export::from_vec(bytes, None).unwrap();
-        for mut message in export.messages().flatten() {
+        let export = Export::open(&bytes, None).unwrap();
+        for message in export.messages().flatten() {
             assert_eq!(export.message_at(message.place).as_ref(), Some(&message), "{path:?}");
-            let record = Record::from_message(message.clone()).unwrap();
-            // The released `Caution` enum cannot gain variants, so a record omits newer warnings.
-            let newer = [
-                WarningCode::JOB_CANCELLED,
-                WarningCode::JOB_ID_MISSING,
-                WarningCode::BODY_PARSED,
-                WarningCode::FAILURE_INFERRED,
-                WarningCode::BODY_IN_S3,
-            ];
-            message.warnings.retain(|it| !newer.contains(&it.code));
-            assert_eq!(serde_json::to_string(&message).unwrap(), serde_json::to_string(&record).unwrap());
-            assert_eq!(Message::from(&record), message, "{path:?}");
         }
     }
 }
@@ -98,8 +85,12 @@ fn only_a_whole_line_is_a_comment() {
 #[test]
 fn utf16_needs_no_byte_order_mark() {
     for unit in [u16::to_le_bytes, u16::to_be_bytes] {
-        let (reading, text) = read_and_keep(FIRST.encode_utf16().flat_map(unit).collect(), None);
-        assert_eq!((reading.records, text.as_str()), (read(FIRST.as_bytes(), None).records, FIRST));
+        let bytes: Vec<u8> = FIRST.encode_utf16().flat_map(unit).collect();
+        let export = Export::open(&bytes, None).unwrap();
+        assert_eq!(
+            (read(&bytes, None).records, export.text()),
+            (read(FIRST.as_bytes(), None).records, FIRST)
+        );
     }
 }
 
@@ -107,17 +98,12 @@ fn utf16_needs_no_byte_order_mark() {
 fn an_error_has_a_code_and_a_line() {
     let text = b"```\n{\"MessageId\":\"m-1\",\n\"Body\":NaN}\n```";
     let error = Export::open(text, None).unwrap().messages().finish().unwrap_err();
-    assert_eq!((error.code, error.line), (ReadErrorCode::BROKEN_JSON, 3));
-    assert_eq!(read(text, None).refusal.unwrap().to_string(), "broken_json at byte 31");
+    assert_eq!((error.code, error.line, error.offset), (ReadErrorCode::BROKEN_JSON, 3, 31));
 }
 
 #[test]
-fn every_system_has_one_reader_and_keeps_its_released_id() {
+fn every_system_has_one_reader() {
     for system in System::ALL {
         assert_eq!(System::all().filter(|it| it == system).count(), 1, "{system}");
-    }
-    for &(format, id, name) in Format::ALL {
-        let system = System::from(format);
-        assert_eq!((system.as_str(), system.name()), (id, name));
     }
 }

@@ -6,7 +6,7 @@
 )]
 
 use crate::pasted::{differences, folder, table};
-use intake::{Content, read};
+use crate::reading::read;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -52,11 +52,8 @@ fn every_export_matches_what_its_producer_sent() {
         }
         for (record, Sent { sha256, length, why }) in reading.records.iter().zip(&bodies) {
             assert_eq!(sha256.is_none(), why.is_some(), "{file}");
-            let found = match &record.body {
-                Content::Body(body) => (body.sha256.as_ref(), Some(body.length)),
-                Content::Absent(_) => (None, None),
-            };
-            if found.0 != sha256.as_ref() || length.is_some() && found.1 != *length {
+            let found = record.body().map_or((None, None), |body| (body.digest(), Some(body.length)));
+            if found.0 != *sha256 || length.is_some() && found.1 != *length {
                 writeln!(wrong, "{file}, record {}: {:?}", record.place.number, record.body).unwrap();
             }
         }

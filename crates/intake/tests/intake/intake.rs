@@ -6,7 +6,9 @@
 )]
 
 use crate::pasted::{differences, folder, table};
-use intake::{Caution, Content, Flaw, Form, Format, Reading, RefusalCode, read};
+use crate::reading::{Reading, read};
+use intake::message::Content;
+use intake::{Flaw, Form, ReadErrorCode, System, WarningCode};
 use proptest::prelude::{any, prop, prop_assert, prop_assert_eq, proptest};
 use serde::Deserialize;
 use serde_json::Value;
@@ -29,7 +31,7 @@ struct Expected {
     fault: Option<String>,
     /// The system that the user selects, overriding detection.
     #[serde(default)]
-    wanted: Option<Format>,
+    wanted: Option<System>,
     /// JSON Pointers (RFC 6901) into the `Reading`, with their expected values; `null` means absent.
     holds: BTreeMap<String, Value>,
     /// Codes that must be among the warnings of the first record.
@@ -74,15 +76,15 @@ fn every_sample_body_matches_its_indexed_hash_or_reports_a_loss() {
         assert_eq!(reading.records.len(), 1, "{file}");
         match (&reading.records[0].body, body_sha256) {
             (Content::Body(body), Some(hash)) => {
-                let found = body.sha256.as_ref().or(body.span_sha256.as_ref());
-                assert_eq!((found, Some(body.length)), (Some(&hash), body_bytes), "{file}");
-                assert_eq!(body.sha256.is_some(), body.loss.is_none(), "{file}");
+                let found = body.digest().or(body.span_digest());
+                assert_eq!((found, Some(body.length)), (Some(hash), body_bytes), "{file}");
+                assert_eq!(body.digest().is_some(), body.loss.is_none(), "{file}");
             }
             (Content::Absent(absence), Some(_)) => panic!("{file}: {absence:?}"),
             (Content::Body(body), None) => {
-                assert!(body.sha256.is_none() && body.loss.is_some(), "{file}: {body:?}");
+                assert!(body.digest().is_none() && body.loss.is_some(), "{file}: {body:?}");
             }
-            (Content::Absent(_), None) => {}
+            _ => {}
         }
     }
 }
@@ -144,7 +146,7 @@ fn attempt_counts_are_never_read_as_redrive_counts() {
     }
 }
 
-fn refused(bytes: &[u8]) -> (RefusalCode, u64) {
+fn refused(bytes: &[u8]) -> (ReadErrorCode, u64) {
     let reading = read(bytes, None);
     assert!(reading.records.is_empty());
     let refusal = reading.refusal.unwrap_or_else(|| panic!("read: {bytes:?}"));
@@ -153,20 +155,20 @@ fn refused(bytes: &[u8]) -> (RefusalCode, u64) {
 
 #[test]
 fn invalid_input_is_rejected_with_a_code_and_offset() {
-    assert_eq!(refused(b""), (RefusalCode::Empty, 0));
-    assert_eq!(refused(b" \r\n\t"), (RefusalCode::Blank, 0));
-    assert_eq!(refused(b"\xef\xbb\xbf "), (RefusalCode::Blank, 0));
-    assert_eq!(refused(b"\x89PNG\r\n\x1a\n"), (RefusalCode::Picture, 0));
-    assert_eq!(refused(b"PK\x03\x04rest"), (RefusalCode::Archive, 0));
-    assert_eq!(refused(b"{\"a\":\"\xff\"}"), (RefusalCode::NotUtf8, 6));
-    assert_eq!(refused(b"\xef\xbb\xbf{\"a\":\"\xc3\"}"), (RefusalCode::NotUtf8, 9));
-    assert_eq!(refused(b"\xff\xfe{\0\x00\xd8}\0"), (RefusalCode::NotUtf16, 4));
-    assert_eq!(refused(b"\xff\xfe{\0}"), (RefusalCode::NotUtf16, 4));
-    assert_eq!(refused(b"[]"), (RefusalCode::NoRecords, 0));
-    assert_eq!(refused(b"{\"Messages\": []}"), (RefusalCode::NoRecords, 0));
-    assert_eq!(refused(b"\n{\"colour\": \"red\"}"), (RefusalCode::NotRecognized, 1));
-    assert_eq!(refused(b"hello"), (RefusalCode::NotJson, 0));
-    assert_eq!(refused(b"[1, 2]"), (RefusalCode::NotJson, 1));
+    assert_eq!(refused(b""), (ReadErrorCode::EMPTY, 0));
+    assert_eq!(refused(b" \r\n\t"), (ReadErrorCode::BLANK, 0));
+    assert_eq!(refused(b"\xef\xbb\xbf "), (ReadErrorCode::BLANK, 0));
+    assert_eq!(refused(b"\x89PNG\r\n\x1a\n"), (ReadErrorCode::PICTURE, 0));
+    assert_eq!(refused(b"PK\x03\x04rest"), (ReadErrorCode::ARCHIVE, 0));
+    assert_eq!(refused(b"{\"a\":\"\xff\"}"), (ReadErrorCode::NOT_UTF8, 6));
+    assert_eq!(refused(b"\xef\xbb\xbf{\"a\":\"\xc3\"}"), (ReadErrorCode::NOT_UTF8, 9));
+    assert_eq!(refused(b"\xff\xfe{\0\x00\xd8}\0"), (ReadErrorCode::NOT_UTF16, 4));
+    assert_eq!(refused(b"\xff\xfe{\0}"), (ReadErrorCode::NOT_UTF16, 4));
+    assert_eq!(refused(b"[]"), (ReadErrorCode::NO_RECORDS, 0));
+    assert_eq!(refused(b"{\"Messages\": []}"), (ReadErrorCode::NO_RECORDS, 0));
+    assert_eq!(refused(b"\n{\"colour\": \"red\"}"), (ReadErrorCode::NOT_RECOGNIZED, 1));
+    assert_eq!(refused(b"hello"), (ReadErrorCode::NOT_JSON, 0));
+    assert_eq!(refused(b"[1, 2]"), (ReadErrorCode::NOT_JSON, 1));
 }
 
 #[test]
@@ -287,13 +289,13 @@ fn invalid_utf8_affects_only_the_field_that_contains_it() {
     let text = [record(0, b"a"), record(1, b"\x80\xff"), record(2, "\u{fffd}".as_bytes()), record(3, b"b")];
     let reading = read(&text.concat(), None);
     assert_eq!((reading.broken.as_slice(), reading.refusal), (&[][..], None));
-    let exact: Vec<bool> = reading.records.iter().map(|it| it.body().unwrap().sha256.is_some()).collect();
+    let exact: Vec<bool> = reading.records.iter().map(|it| it.body().unwrap().digest().is_some()).collect();
     assert_eq!(exact, [true, false, false, true]);
     let header = b"{\"topic\":\"t\",\"partition\":0,\"offset\":1,\"headers\":\
         [\"kafka_dlt-original-offset\",\"\\u0000\\u0000\\u0000\\u0000\\u0000\xf0\x90\x80\"],\"payload\":\"a\"}";
     let record = &read(header, None).records[0];
-    assert_eq!(record.warnings[0].code, Caution::HeaderNotReadable);
-    assert!(record.body().unwrap().sha256.is_some());
+    assert_eq!(record.warnings[0].code, WarningCode::HEADER_NOT_READABLE);
+    assert!(record.body().unwrap().digest().is_some());
 }
 
 #[test]
@@ -319,7 +321,7 @@ fn deep_or_large_bodies_are_read_intact_without_stack_overflow() {
         assert_eq!(reading.records[0].body().unwrap().bytes, body.as_bytes());
     }
     let nested = format!("{}{}", "{\"a\":".repeat(200_000), "}".repeat(200_000));
-    assert_eq!(refused(nested.as_bytes()).0, RefusalCode::BrokenJson);
+    assert_eq!(refused(nested.as_bytes()).0, ReadErrorCode::BROKEN_JSON);
 }
 
 #[test]
@@ -352,11 +354,17 @@ fn samples() -> Vec<(String, Vec<u8>)> {
     table::<Indexed>("samples/index.json").into_iter().map(|it| (it.file.clone(), sample(&it.file))).collect()
 }
 
-/// Every format: those detected in the samples, plus SNS.
-fn formats() -> Vec<Format> {
-    let mut formats: Vec<Format> =
-        samples().iter().map(|(_, bytes)| read(bytes, None).records[0].format).collect();
-    formats.extend([Format::Sns]);
+/// Every system: those detected in the samples, and those whose exports are in other folders.
+fn formats() -> Vec<System> {
+    let mut formats: Vec<System> =
+        samples().iter().map(|(_, bytes)| read(bytes, None).records[0].system).collect();
+    formats.extend([
+        System::SNS,
+        System::AI_SDK,
+        System::LANGCHAIN,
+        System::OPENTELEMETRY,
+        System::PYDANTIC_AI,
+    ]);
     formats.sort_unstable();
     formats.dedup();
     formats
@@ -365,16 +373,16 @@ fn formats() -> Vec<Format> {
 #[test]
 fn selecting_a_system_matches_detection_and_yields_no_other_system() {
     let formats = formats();
-    assert_eq!(formats.len(), Format::ALL.len());
+    assert_eq!(formats.len(), System::ALL.len());
     for (file, bytes) in samples() {
         let plain = read(&bytes, None);
         for format in &formats {
             let named = read(&bytes, Some(*format));
-            if plain.records[0].format == *format {
+            if plain.records[0].system == *format {
                 assert_eq!(named, plain, "{file}");
             }
             for record in &named.records {
-                assert_eq!(record.format, *format, "{file}");
+                assert_eq!(record.system, *format, "{file}");
             }
         }
     }
@@ -430,7 +438,7 @@ fn repeated_warnings_are_capped_per_code() {
     );
     let warnings = &read(paste.as_bytes(), None).records[0].warnings;
     let of = |code| warnings.iter().filter(|warning| warning.code == code).count();
-    assert_eq!(of(Caution::NotACount), 16);
+    assert_eq!(of(WarningCode::NOT_A_COUNT), 16);
     // Later warnings with other codes are still reported.
-    assert_eq!(of(Caution::CountRestartsOnRepublish), 1);
+    assert_eq!(of(WarningCode::COUNT_RESTARTS_ON_REPUBLISH), 1);
 }

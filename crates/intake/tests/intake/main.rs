@@ -1,6 +1,7 @@
 //! The tests of `intake` as one program, which links faster than one per file.
 
 mod pasted;
+mod reading;
 mod commands;
 mod decide;
 mod decisions;

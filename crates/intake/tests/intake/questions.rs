@@ -2,9 +2,10 @@
 
 #![expect(clippy::disallowed_methods, reason = "the samples are read from disk")]
 
+use crate::reading::{details, read};
 use intake::{
-    Batch, Beside, BodyEncoding, Decision, Inquiry, Ledger, Light, Policy, Question, Reading, Record, Said,
-    Standing, Statement, crowd, decide, excerpt, inquire, passages, read, siblings,
+    BodyEncoding, Detail, Input, Inquiry, Light, Message, Options, Policy, Question, Said, Standing,
+    Statement, analyze, crowd,
 };
 use std::path::Path;
 
@@ -24,14 +25,14 @@ fn said<T>(value: T) -> Option<Said<T>> {
 
 impl Answers {
     /// Starts with no answers. `now` is an hour after the message was dead-lettered or created, or else in March 2026.
-    fn to(record: &Record) -> Self {
+    fn to(record: &Message) -> Self {
         let created = record.clocks.dead_lettered.as_ref().or(record.clocks.created.as_ref());
         let now = created.map_or(1_773_489_600_000_000, |time| time.micros_since_epoch + HOUR);
         Answers { policy: Policy { now, ..Policy::default() }, said: Statement::default() }
     }
 
     /// Answers one question in favor of a redrive.
-    fn answer(&mut self, question: Question, record: &Record) {
+    fn answer(&mut self, question: Question, record: &Message) {
         let Answers { policy, said: statement } = self;
         match question {
             Question::Dead => statement.dead = said(true),
@@ -49,7 +50,7 @@ impl Answers {
             }
             Question::Encoding => statement.body_encoding = said(BodyEncoding::Text),
             Question::Original => {
-                let hash = record.body().and_then(|body| body.sha256.clone());
+                let hash = record.body().and_then(|body| body.digest());
                 statement.original_sha256 = said(hash.unwrap_or_default());
             }
             Question::Redrives => statement.redrives = said(u32::from(statement.redrives.is_some())),
@@ -57,10 +58,14 @@ impl Answers {
         }
     }
 
-    fn decided(&self, record: &Record) -> (Decision, Inquiry) {
-        let decision = decide(record, &self.policy, &self.said, &Ledger::default(), Beside::default());
-        let inquiry = inquire(record, &self.policy, &self.said, &decision);
-        (decision, inquiry)
+    fn options(&self) -> Options {
+        let mut options = Options::default();
+        (options.policy, options.statement) = (self.policy.clone(), self.said.clone());
+        options
+    }
+
+    fn decided(&self, export: &[u8], index: usize) -> Detail {
+        details(export, &self.options()).swap_remove(index)
     }
 }
 
@@ -74,12 +79,12 @@ fn samples() -> Vec<(String, Vec<u8>)> {
 }
 
 /// Answers questions until none is left. Returns the questions in the order asked, and the final inquiry.
-fn answer_all(record: &mut Record) -> (Vec<Question>, Inquiry) {
-    let mut answers = Answers::to(record);
+fn answer_all(export: &[u8], index: usize) -> (Vec<Question>, Inquiry) {
+    let mut answers = Answers::to(&read(export, None).records[index]);
     let mut asked = Vec::new();
     loop {
-        let (decision, inquiry) = answers.decided(record);
-        assert_eq!(decision.reason.is_none(), inquiry.standing == Standing::Redrive);
+        let Detail { message, verdict, inquiry, .. } = answers.decided(export, index);
+        assert_eq!(verdict.hold_code.is_none(), inquiry.standing == Standing::Redrive);
         assert_eq!(inquiry.next.is_some(), inquiry.standing == Standing::Open);
         assert_eq!(inquiry.left > 0, inquiry.standing == Standing::Open);
         // Some questions, such as the hash of lost bytes, can never be resolved. Give up after two answers.
@@ -88,8 +93,7 @@ fn answer_all(record: &mut Record) -> (Vec<Question>, Inquiry) {
             return (asked, inquiry);
         };
         asked.push(question);
-        answers.answer(question, record);
-        record.answer(answers.said.body_encoding.as_ref().map(|said| said.value));
+        answers.answer(question, &message);
     }
 }
 
@@ -100,7 +104,7 @@ fn a_redrive_needs_an_answer_to_each_fact_that_the_export_does_not_show() {
     };
     let of = |file: &str| {
         let sample = samples().into_iter().find(|(name, _)| name == file).unwrap().1;
-        let (asked, end) = answer_all(&mut read(&sample, None).records[0]);
+        let (asked, end) = answer_all(&sample, 0);
         assert_eq!(end.standing, Standing::Redrive, "{file}: {end:?}");
         asked
     };
@@ -116,9 +120,9 @@ fn a_redrive_needs_an_answer_to_each_fact_that_the_export_does_not_show() {
 #[test]
 fn the_question_count_is_a_lower_bound_and_a_final_hold_asks_nothing() {
     for (file, sample) in samples() {
-        for mut record in read(&sample, None).records {
-            let before = Answers::to(&record).decided(&record).1;
-            let (asked, end) = answer_all(&mut record);
+        for (index, record) in read(&sample, None).records.iter().enumerate() {
+            let before = Answers::to(record).decided(&sample, index).inquiry;
+            let (asked, end) = answer_all(&sample, index);
             if end.standing == Standing::Redrive {
                 // An answer can raise a new question, but never removes another one.
                 assert!(asked.len() >= before.left as usize, "{file}: {asked:?}, {before:?}");
@@ -133,16 +137,16 @@ fn the_question_count_is_a_lower_bound_and_a_final_hold_asks_nothing() {
 #[test]
 fn no_answer_lifts_a_final_hold() {
     for (file, sample) in samples() {
-        for record in read(&sample, None).records {
-            let mut answers = Answers::to(&record);
+        for (index, record) in read(&sample, None).records.iter().enumerate() {
+            let mut answers = Answers::to(record);
             answers.said.effect_known = said(false);
-            let (_, inquiry) = answers.decided(&record);
+            let inquiry = answers.decided(&sample, index).inquiry;
             assert_eq!((inquiry.standing, inquiry.next, inquiry.left), (Standing::Hold, None, 0), "{file}");
             assert!(inquiry.lights.contains(&Light::Stopped), "{file}");
             for question in [Question::Dead, Question::Approval, Question::Fix, Question::Schema] {
-                answers.answer(question, &record);
+                answers.answer(question, record);
             }
-            assert_eq!(answers.decided(&record).1.standing, Standing::Hold, "{file}");
+            assert_eq!(answers.decided(&sample, index).inquiry.standing, Standing::Hold, "{file}");
         }
     }
 }
@@ -151,10 +155,9 @@ fn no_answer_lifts_a_final_hold() {
 fn parsed_values_are_marked_at_their_location() {
     for (file, sample) in samples() {
         let text = String::from_utf8(sample).unwrap();
-        let Reading { records, .. } = read(text.as_bytes(), None);
-        for record in &records {
-            let (decision, _) = Answers::to(record).decided(record);
-            let found = passages(&text, record, &decision);
+        for (index, record) in read(text.as_bytes(), None).records.iter().enumerate() {
+            let decision = Answers::to(record).decided(text.as_bytes(), index).verdict.into();
+            let found = record.passages(&text, &decision);
             assert!(found.windows(2).all(|two| two[0].range.end <= two[1].range.start), "{file}");
             if let Some(id) = &record.broker_id
                 && let Some(passage) = found.iter().find(|passage| passage.path == id.path)
@@ -166,7 +169,7 @@ fn parsed_values_are_marked_at_their_location() {
             {
                 assert!(found.len() > 4, "{file}: {found:?}");
             }
-            let shown = excerpt(&text, record, &decision);
+            let shown = record.excerpt(&text, &decision);
             assert!(shown.iter().filter(|piece| piece.left_out == 0).all(|piece| text.contains(&piece.text)));
         }
     }
@@ -176,31 +179,23 @@ fn parsed_values_are_marked_at_their_location() {
 fn an_escaped_value_is_marked_with_its_escapes() {
     let text = r#"{"MessageId":"m","Body":"{\"a\":\"\\ud83d\\ude00 \\u00e9\",\"operation_id\":\"p\\\"1\"}"}"#;
     let record = &read(text.as_bytes(), None).records[0];
-    let (decision, _) = Answers::to(record).decided(record);
-    let found: Vec<_> = passages(text, record, &decision).into_iter().map(|it| &text[it.range]).collect();
+    let decision = Answers::to(record).decided(text.as_bytes(), 0).verdict.into();
+    let found: Vec<_> = record.passages(text, &decision).into_iter().map(|it| &text[it.range]).collect();
     assert_eq!(found, ["m", r#"p\\\"1"#]);
 }
 
 #[test]
 fn a_large_batch_is_grouped_by_hold_after_its_shared_questions_are_answered() {
     let now = 1_773_489_600_000;
-    let records = read(crowd(now).as_bytes(), None).records;
+    let export = crowd(now);
+    let records = read(export.as_bytes(), None).records;
     let mut answers = Answers {
         policy: Policy { now: 1_773_489_600_000_000, ..Policy::default() },
         said: Statement::default(),
     };
     let mut asked = Vec::new();
     let batch = loop {
-        let beside = siblings(&records, &answers.policy);
-        let inquiries: Vec<_> = records
-            .iter()
-            .zip(beside)
-            .map(|(record, beside)| {
-                let decision = decide(record, &answers.policy, &answers.said, &Ledger::default(), beside);
-                inquire(record, &answers.policy, &answers.said, &decision)
-            })
-            .collect();
-        let batch = Batch::of(&records, &inquiries);
+        let batch = analyze(&[Input::new("export", export.as_bytes())], &answers.options()).unwrap().batch();
         assert_eq!(batch.groups.iter().map(|group| group.count).sum::<u32>(), 10_000);
         let Some(next) = batch.next else { break batch };
         assert_eq!(batch.standing, Standing::Open);

@@ -2,7 +2,8 @@
 
 #![expect(clippy::disallowed_methods, reason = "the tests read sample files")]
 
-use intake::{Decision, Export, Loss, Message, NoCommand, ReadErrorCode, System, WarningCode};
+use crate::reading::command_if_passed;
+use intake::{Export, Loss, Message, NoCommand, ReadErrorCode, System, WarningCode};
 use serde_json::{Value, json};
 
 /// 2026-03-14T09:00:00Z, in microseconds.
@@ -32,19 +33,7 @@ fn warns(message: &Message, code: WarningCode) -> bool {
 }
 
 fn command(message: &Message) -> Result<String, NoCommand> {
-    let passed = Decision {
-        gates: Vec::new(),
-        stopped: None,
-        reason: None,
-        operation: None,
-        age_seconds: None,
-        redrives: None,
-        redrives_after: None,
-        redrive_budget: None,
-        deletion: None,
-        waiting: 0,
-    };
-    message.resend(&passed, "body.bin").map(|it| it.command)
+    command_if_passed(message).map(|it| it.command)
 }
 
 fn camel_case(value: Value) -> Value {

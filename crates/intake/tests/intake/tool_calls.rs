@@ -3,7 +3,7 @@
 use intake::CallOutcome::{
     Approved, AwaitingApproval, Failed, NoResult, Paused, Rejected, Succeeded, TimedOut,
 };
-use intake::{CallOutcome, Format, Input, Options, RefusalCode, ToolCall, analyze, read};
+use intake::{CallOutcome, Input, Options, ToolCall, analyze};
 use lifecycle::Gate;
 use serde_json::{Value, json};
 
@@ -175,23 +175,6 @@ fn a_tool_span_takes_missing_arguments_from_a_structured_chat_span() {
     let spans = json!([{"name": "chat", "attributes": [messages]}, tool, tool]).to_string();
     assert_eq!(outcomes(&spans), [Succeeded]);
     assert_eq!(calls(&spans)[0].arguments.as_deref(), Some(r#"{"n":1}"#));
-}
-
-#[test]
-fn the_released_reader_refuses_new_systems_and_still_reads_a_providers_copy() {
-    for (name, text) in dumps![
-        "langgraph-repeat-dict.json",
-        "ai-sdk-repeat-steps.json",
-        "pydantic-ai-repeat-messages.json",
-        "otel-repeat-otlp.json"
-    ] {
-        assert_eq!(read(text.as_bytes(), None).refusal.unwrap().code, RefusalCode::NotRecognized, "{name}");
-    }
-    let mut message = ai_message();
-    message["additional_kwargs"] =
-        json!({"tool_calls": [{"id": "0", "function": {"name": "refund", "arguments": "{\"n\": 1}"}}]});
-    let records = read(message.to_string().as_bytes(), None).records;
-    assert_eq!(records.iter().map(|it| it.format).collect::<Vec<_>>(), [Format::OpenAi]);
 }
 
 #[test]

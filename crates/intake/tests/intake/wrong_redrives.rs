@@ -2,7 +2,8 @@
 
 #![expect(clippy::disallowed_methods, reason = "it reads fixtures and runs a shell")]
 
-use intake::{Decision, Ledger, NoCommand, Policy, Statement, Why, decide, read, resend, siblings};
+use crate::reading::details;
+use intake::{Detail, Ledger, NoCommand, Options, Policy, Verdict, Why};
 use serde_json::{Value, json};
 use std::process::Command;
 
@@ -20,34 +21,35 @@ fn with(mut row: Value, changes: &Value) -> Value {
     row
 }
 
-/// The decisions when every fact is stated in favor of a redrive.
-fn decisions(export: &Value, ledger: &str) -> Vec<Decision> {
+/// Analyzes an export with every fact stated in favor of a redrive.
+fn analyzed(export: &str, ledger: &str) -> Vec<Detail> {
     let said = |value: Value| json!({"value": value, "who": "on-call", "source": "INC-1", "when": NOW});
     let mut stated = json!({"created": said(NOW.into()), "redrives": said(0.into())});
     for fact in ["dead", "approved", "fixed", "schema_supported", "effect_known"] {
         stated[fact] = said(true.into());
     }
-    let stated: Statement = serde_json::from_value(stated).unwrap();
-    let policy = Policy {
+    let mut options = Options::default();
+    options.statement = serde_json::from_value(stated).unwrap();
+    options.policy = Policy {
         now: NOW,
         ttl_seconds: Some(3 * 86_400),
         redrive_budget: Some(1),
         operation: Some("body.operation_id".into()),
         ..Policy::default()
     };
-    let records = read(export.to_string().as_bytes(), None).records;
-    let (ledger, _) = Ledger::read(ledger);
-    records
-        .iter()
-        .zip(siblings(&records, &policy))
-        .map(|(it, beside)| decide(it, &policy, &stated, &ledger, beside))
-        .collect()
+    options.ledger = Some(Ledger::read(ledger).0);
+    details(export.as_bytes(), &options)
+}
+
+fn decisions(export: &Value, ledger: &str) -> Vec<Verdict> {
+    analyzed(&export.to_string(), ledger).into_iter().map(|it| it.verdict).collect()
 }
 
 /// For each message, the reason of the first of gates 1 to 5 that it does not pass, if any. The statements cover those gates.
 fn holds(export: &Value) -> Vec<Option<Why>> {
-    let first =
-        |it: &Decision| it.gates[..5].iter().find(|gate| gate.holds != Some(true)).map(|gate| gate.why);
+    let first = |it: &Verdict| {
+        it.gates[..5].iter().find(|gate| gate.passes != Some(true)).map(|gate| gate.reason.into())
+    };
     decisions(export, "").iter().map(first).collect()
 }
 
@@ -126,8 +128,8 @@ fn a_stated_creation_time_cannot_make_a_message_younger() {
 #[test]
 fn an_unreadable_ledger_holds_every_message() {
     let export = fixture("rabbit-failed-publish");
-    assert_eq!(decisions(&export, "other,1")[0].gates[7].holds, Some(true));
-    assert_eq!(decisions(&export, "ord-5,once")[0].gates[7].holds, None);
+    assert_eq!(decisions(&export, "other,1")[0].gates[7].passes, Some(true));
+    assert_eq!(decisions(&export, "ord-5,once")[0].gates[7].passes, None);
 }
 
 #[test]
@@ -188,9 +190,9 @@ fn a_cancelled_mcp_call_is_held_unless_it_only_timed_out() {
 }
 
 fn command(export: &str) -> Result<String, NoCommand> {
-    let decision = decisions(&serde_json::from_str(export).unwrap(), "").remove(0);
-    let passes = Decision { stopped: None, ..decision };
-    resend(&read(export.as_bytes(), None).records[0], &passes, "body.bin").map(|it| it.command)
+    let Detail { message, mut verdict, .. } = analyzed(export, "").remove(0);
+    verdict.stopped = None;
+    message.resend(&verdict.into(), "body.bin").map(|it| it.command)
 }
 
 #[test]
