@@ -13,12 +13,12 @@ use crate::{
 };
 
 const BOOLEAN_SETTINGS: [SettingId; 6] = [
-    SettingId::ACKS_LATE,
-    SettingId::REJECT_ON_WORKER_LOST,
-    SettingId::FIFO,
-    SettingId::PARTIAL_BATCH_RESPONSE,
-    SettingId::DURABLE,
-    SettingId::AUTO_DELETE,
+    SettingId::AcksLate,
+    SettingId::RejectOnWorkerLost,
+    SettingId::Fifo,
+    SettingId::PartialBatchResponse,
+    SettingId::Durable,
+    SettingId::AutoDelete,
 ];
 
 /// Checks the queues of one project.

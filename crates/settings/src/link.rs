@@ -11,17 +11,17 @@ const HEAD: &str = "1.settings.";
 
 /// Each setting's one-character key, and the divisor that gives its unit in a link. Stored links depend on both.
 const LETTERS: [(char, SettingId, i64); 11] = [
-    ('l', SettingId::VISIBILITY_TIMEOUT, 1000),
-    ('t', SettingId::HANDLER_TIMEOUT, 1000),
-    ('b', SettingId::BATCH_SIZE, 1),
-    ('w', SettingId::BATCH_WINDOW, 1000),
-    ('p', SettingId::PARTIAL_BATCH_RESPONSE, 1),
-    ('n', SettingId::MAX_ATTEMPTS, 1),
-    ('r', SettingId::RETENTION, 1000),
-    ('d', SettingId::DLQ_RETENTION, 1000),
-    ('f', SettingId::FIFO, 1),
-    ('c', SettingId::RESERVED_CONCURRENCY, 1),
-    ('m', SettingId::MAX_CONCURRENCY, 1),
+    ('l', SettingId::VisibilityTimeout, 1000),
+    ('t', SettingId::HandlerTimeout, 1000),
+    ('b', SettingId::BatchSize, 1),
+    ('w', SettingId::BatchWindow, 1000),
+    ('p', SettingId::PartialBatchResponse, 1),
+    ('n', SettingId::MaxAttempts, 1),
+    ('r', SettingId::Retention, 1000),
+    ('d', SettingId::DlqRetention, 1000),
+    ('f', SettingId::Fifo, 1),
+    ('c', SettingId::ReservedConcurrency, 1),
+    ('m', SettingId::MaxConcurrency, 1),
 ];
 
 /// Encodes AWS settings as a link; `None` if one of the values is unknown.

@@ -36,12 +36,12 @@ pub(crate) fn of(patch: &Patch, model: &QueueModel, system: &str) -> Option<Risk
     patch.risk.or(match patch.remedy {
         Remedy::UseValidValue => None,
         Remedy::CoverRunTime => {
-            (!is_rejected && is_written(SettingId::VISIBILITY_TIMEOUT)).then_some(OVERRIDES_CHOICE)
+            (!is_rejected && is_written(SettingId::VisibilityTimeout)).then_some(OVERRIDES_CHOICE)
         }
         Remedy::CoverWaitTime => Some(DELAYS_RETRIES),
-        Remedy::ExtendDlqRetention => is_chosen(SettingId::DLQ_RETENTION).then_some(OVERRIDES_CHOICE),
+        Remedy::ExtendDlqRetention => is_chosen(SettingId::DlqRetention).then_some(OVERRIDES_CHOICE),
         Remedy::RetainThroughOutage | Remedy::RetainThroughRetries => {
-            is_chosen(SettingId::RETENTION).then_some(OVERRIDES_CHOICE)
+            is_chosen(SettingId::Retention).then_some(OVERRIDES_CHOICE)
         }
         _ => Some(TRADE_OFF),
     })

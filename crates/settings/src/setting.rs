@@ -2,57 +2,65 @@
 
 use serde::Serialize;
 
-/// What a setting controls. The set is open.
+/// What a setting controls. Its serialized name is the setting's `id` in JSON reports.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct SettingId(&'static str);
-
-impl SettingId {
+#[serde(rename_all = "snake_case")]
+pub enum SettingId {
     /// How long a received message is hidden from other consumers.
-    pub const VISIBILITY_TIMEOUT: Self = Self("lease");
+    #[serde(rename = "lease")]
+    VisibilityTimeout,
     /// How long the handler may run.
-    pub const HANDLER_TIMEOUT: Self = Self("timeout");
+    #[serde(rename = "timeout")]
+    HandlerTimeout,
     /// The most messages in one batch.
-    pub const BATCH_SIZE: Self = Self("batch");
+    #[serde(rename = "batch")]
+    BatchSize,
     /// How long the consumer waits for a full batch.
-    pub const BATCH_WINDOW: Self = Self("window");
+    #[serde(rename = "window")]
+    BatchWindow,
     /// Whether the handler may report individual failures.
-    pub const PARTIAL_BATCH_RESPONSE: Self = Self("partial");
+    #[serde(rename = "partial")]
+    PartialBatchResponse,
     /// The limit on deliveries of one message.
-    pub const MAX_ATTEMPTS: Self = Self("tries");
+    #[serde(rename = "tries")]
+    MaxAttempts,
     /// How long the queue keeps a message.
-    pub const RETENTION: Self = Self("retention");
+    Retention,
     /// How long the DLQ keeps a message.
-    pub const DLQ_RETENTION: Self = Self("dlq_retention");
+    DlqRetention,
     /// How long a new message is invisible.
-    pub const DELIVERY_DELAY: Self = Self("delay");
+    #[serde(rename = "delay")]
+    DeliveryDelay,
     /// Whether the queue preserves order.
-    pub const FIFO: Self = Self("fifo");
+    Fifo,
     /// The concurrency reserved for the function.
-    pub const RESERVED_CONCURRENCY: Self = Self("reserved");
+    #[serde(rename = "reserved")]
+    ReservedConcurrency,
     /// The concurrency that this queue may use.
-    pub const MAX_CONCURRENCY: Self = Self("max_concurrency");
+    MaxConcurrency,
     /// The number of consumers of the queue.
-    pub const CONSUMERS: Self = Self("readers");
+    #[serde(rename = "readers")]
+    Consumers,
     /// Whether a task is acknowledged after it runs.
-    pub const ACKS_LATE: Self = Self("acks_late");
+    AcksLate,
     /// Whether a task is requeued when its worker process crashes.
-    pub const REJECT_ON_WORKER_LOST: Self = Self("rejects_lost");
+    #[serde(rename = "rejects_lost")]
+    RejectOnWorkerLost,
     /// Whether a connector skips failed records.
-    pub const ERROR_TOLERANCE: Self = Self("tolerance");
+    #[serde(rename = "tolerance")]
+    ErrorTolerance,
     /// The most records in one poll.
-    pub const MAX_POLL_RECORDS: Self = Self("poll_records");
+    #[serde(rename = "poll_records")]
+    MaxPollRecords,
     /// Whether failed jobs are deleted at once.
-    pub const REMOVE_ON_FAIL: Self = Self("removes_failed");
+    #[serde(rename = "removes_failed")]
+    RemoveOnFail,
     /// Whether the queue survives a broker restart.
-    pub const DURABLE: Self = Self("durable");
+    Durable,
     /// Whether the queue is deleted when its last consumer disconnects.
-    pub const AUTO_DELETE: Self = Self("auto_delete");
+    AutoDelete,
     /// How long the queue may be unused before it is deleted.
-    pub const QUEUE_EXPIRY: Self = Self("expires");
-
-    /// The ID as it appears in JSON.
-    pub fn as_str(self) -> &'static str {
-        self.0
-    }
+    #[serde(rename = "expires")]
+    QueueExpiry,
 }

@@ -66,7 +66,7 @@ pub(crate) fn changes<'a>(before: &'a [Snapshot], after: &'a [Snapshot]) -> Vec<
         for (id, _) in old.facts.iter().chain(added) {
             let fact = new.map_or(&Fact::Absent, |it| it.fact(*id));
             if fact.known() != old.fact(*id).known() {
-                let dlq = old.dlq.as_deref().filter(|_| *id == SettingId::DLQ_RETENTION);
+                let dlq = old.dlq.as_deref().filter(|_| *id == SettingId::DlqRetention);
                 changes.push(Change {
                     report: old,
                     owner: (old.project, dlq.unwrap_or(&old.name)),

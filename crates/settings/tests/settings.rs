@@ -111,16 +111,16 @@ fn each_question_lists_the_findings_that_its_answers_add() {
 /// A setting's key in the case files, and the divisor that converts its value to their unit.
 fn name(id: SettingId) -> Option<(&'static str, i64)> {
     Some(match id {
-        SettingId::VISIBILITY_TIMEOUT => ("visibility_s", 1000),
-        SettingId::HANDLER_TIMEOUT => ("timeout_s", 1000),
-        SettingId::BATCH_SIZE => ("batch", 1),
-        SettingId::BATCH_WINDOW => ("window_s", 1000),
-        SettingId::MAX_ATTEMPTS => ("max_receives", 1),
-        SettingId::RETENTION => ("retention_s", 1000),
-        SettingId::DLQ_RETENTION => ("dlq_retention_s", 1000),
-        SettingId::DELIVERY_DELAY => ("delay_s", 1000),
-        SettingId::RESERVED_CONCURRENCY => ("reserved", 1),
-        SettingId::MAX_CONCURRENCY => ("max_concurrency", 1),
+        SettingId::VisibilityTimeout => ("visibility_s", 1000),
+        SettingId::HandlerTimeout => ("timeout_s", 1000),
+        SettingId::BatchSize => ("batch", 1),
+        SettingId::BatchWindow => ("window_s", 1000),
+        SettingId::MaxAttempts => ("max_receives", 1),
+        SettingId::Retention => ("retention_s", 1000),
+        SettingId::DlqRetention => ("dlq_retention_s", 1000),
+        SettingId::DeliveryDelay => ("delay_s", 1000),
+        SettingId::ReservedConcurrency => ("reserved", 1),
+        SettingId::MaxConcurrency => ("max_concurrency", 1),
         _ => return None,
     })
 }

@@ -47,7 +47,7 @@ fn visibility(files: &[(&str, &str)]) -> Option<i64> {
     analysis.queues[0]
         .settings
         .iter()
-        .find(|it| it.id == SettingId::VISIBILITY_TIMEOUT)
+        .find(|it| it.id == SettingId::VisibilityTimeout)
         .unwrap()
         .value
         .map(|it| it / 1000)

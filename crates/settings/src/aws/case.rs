@@ -373,12 +373,12 @@ impl<'a> Case<'a> {
         let is_placed = matches!(queue.redrive, Redrive::To { place: Some(_), .. });
         let seconds = |fact: &Fact| fact.known().map(|it| it / 1000);
         let adjustable = [
-            ("lease", SettingId::VISIBILITY_TIMEOUT, seconds(&known.lease), LONGEST_LEASE),
-            ("retention", SettingId::RETENTION, seconds(&known.retention), LONGEST_RETENTION),
-            ("tries", SettingId::MAX_ATTEMPTS, known.tries.known().filter(|_| is_placed), 1000),
+            ("lease", SettingId::VisibilityTimeout, seconds(&known.lease), LONGEST_LEASE),
+            ("retention", SettingId::Retention, seconds(&known.retention), LONGEST_RETENTION),
+            ("tries", SettingId::MaxAttempts, known.tries.known().filter(|_| is_placed), 1000),
             (
                 "letters",
-                SettingId::DLQ_RETENTION,
+                SettingId::DlqRetention,
                 seconds(&known.letters).filter(|_| known.dlq.is_some()),
                 LONGEST_RETENTION,
             ),
@@ -396,24 +396,24 @@ impl<'a> Case<'a> {
         let place = mapping.and_then(|it| it.group.as_ref()).map(|it| it.whole);
         let readers = Fact::Known { value: i64::try_from(count).unwrap_or(i64::MAX), place };
         let facts = [
-            (SettingId::VISIBILITY_TIMEOUT, known.lease),
-            (SettingId::HANDLER_TIMEOUT, known.run),
-            (SettingId::BATCH_SIZE, known.batch),
-            (SettingId::BATCH_WINDOW, known.window),
-            (SettingId::PARTIAL_BATCH_RESPONSE, known.partial),
-            (SettingId::MAX_ATTEMPTS, known.tries),
-            (SettingId::RETENTION, known.retention),
-            (SettingId::DLQ_RETENTION, known.letters),
-            (SettingId::DELIVERY_DELAY, queue.map_or(Fact::Absent, |it| it.delay.clone())),
-            (SettingId::FIFO, known.fifo),
-            (SettingId::RESERVED_CONCURRENCY, function.map_or(Fact::Absent, |it| it.reserved.clone())),
-            (SettingId::MAX_CONCURRENCY, mapping.map_or(Fact::Absent, |it| it.max_concurrency.clone())),
-            (SettingId::CONSUMERS, if count > 1 { readers } else { Fact::Absent }),
+            (SettingId::VisibilityTimeout, known.lease),
+            (SettingId::HandlerTimeout, known.run),
+            (SettingId::BatchSize, known.batch),
+            (SettingId::BatchWindow, known.window),
+            (SettingId::PartialBatchResponse, known.partial),
+            (SettingId::MaxAttempts, known.tries),
+            (SettingId::Retention, known.retention),
+            (SettingId::DlqRetention, known.letters),
+            (SettingId::DeliveryDelay, queue.map_or(Fact::Absent, |it| it.delay.clone())),
+            (SettingId::Fifo, known.fifo),
+            (SettingId::ReservedConcurrency, function.map_or(Fact::Absent, |it| it.reserved.clone())),
+            (SettingId::MaxConcurrency, mapping.map_or(Fact::Absent, |it| it.max_concurrency.clone())),
+            (SettingId::Consumers, if count > 1 { readers } else { Fact::Absent }),
         ];
         // Omit unset or disabled settings, except the attempt limit: its absence shows that there is no DLQ.
         let is_told = |(name, fact): &(SettingId, Fact)| match *name {
-            SettingId::MAX_ATTEMPTS => true,
-            SettingId::DELIVERY_DELAY | SettingId::FIFO => fact.known() != Some(0),
+            SettingId::MaxAttempts => true,
+            SettingId::DeliveryDelay | SettingId::Fifo => fact.known() != Some(0),
             _ => fact.is_set(),
         };
         facts.into_iter().filter(is_told).collect()

@@ -43,7 +43,7 @@ impl Case<'_> {
         let retain = |seconds| self.attribute(Remedy::ExtendDlqRetention, dlq, RETENTION, seconds);
         model.patches.extend(self.extend_dlq_retention(dlq));
         model.adjustments.extend(adjusted.and_then(retain).map(|it| (&letters_expire::RULE, it)));
-        let setting = SettingId::DLQ_RETENTION;
+        let setting = SettingId::DlqRetention;
         model.adjustable.extend(kept.map(|it| Adjustable {
             id,
             setting,

@@ -23,7 +23,7 @@ pub(super) fn model(
         Behavior { is_pushed: true, tries, has_letters: function.keeps_failures, ..Behavior::default() };
     let span = function.group.as_ref().map_or(Span::DETACHED, |it| it.whole);
     let mut model = QueueModel::new(function.name.clone(), span, behavior);
-    model.facts = vec![(SettingId::HANDLER_TIMEOUT, function.timeout.clone())];
+    model.facts = vec![(SettingId::HandlerTimeout, function.timeout.clone())];
     if function.declaration == Declaration::Module {
         let ask = Ask::value(&format!("{}.dead_letter_config", function.name));
         match answers.truth(&ask.id) {

@@ -230,12 +230,12 @@ fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
         model.ignore_misspelled(options, JOB_OPTIONS);
     }
     model.facts = vec![
-        (SettingId::MAX_ATTEMPTS, attempts),
-        (SettingId::REMOVE_ON_FAIL, removed),
-        (SettingId::VISIBILITY_TIMEOUT, lock),
+        (SettingId::MaxAttempts, attempts),
+        (SettingId::RemoveOnFail, removed),
+        (SettingId::VisibilityTimeout, lock),
     ];
     if retention.is_set() {
-        model.facts.push((SettingId::DLQ_RETENTION, retention));
+        model.facts.push((SettingId::DlqRetention, retention));
     }
     model.state_fallbacks(None, Language::JavaScript, context.sources);
     job_severity::rate_failures(&mut model, is_discard_intended);

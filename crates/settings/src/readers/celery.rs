@@ -128,7 +128,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
             if task.is_message {
                 (model.behavior.kill_loses, model.behavior.kill_settles) = (false, false);
                 model.ignored.clear();
-                if model.fact(SettingId::ACKS_LATE).known() == Some(0) {
+                if model.fact(SettingId::AcksLate).known() == Some(0) {
                     continue;
                 }
             }
@@ -149,7 +149,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
 /// Clears the hazards that a task merely inherits, so that they are reported once, on the app.
 fn omit_inherited(task: &mut QueueModel, app: &QueueModel) {
     let [acks, rejects, limit] =
-        [SettingId::ACKS_LATE, SettingId::REJECT_ON_WORKER_LOST, SettingId::HANDLER_TIMEOUT]
+        [SettingId::AcksLate, SettingId::RejectOnWorkerLost, SettingId::HandlerTimeout]
             .map(|id| task.fact(id) != app.fact(id));
     task.behavior.kill_loses &= acks || !task.ignored.is_empty();
     task.behavior.kill_settles &= acks || rejects;
@@ -320,10 +320,10 @@ fn model(name: &str, span: Span, found: &[Found], context: &Context) -> QueueMod
         None => timeout.fact.known().and_then(|it| editor.limit_time(it)),
     });
     model.facts = vec![
-        (SettingId::ACKS_LATE, late),
-        (SettingId::REJECT_ON_WORKER_LOST, rejects),
-        (SettingId::HANDLER_TIMEOUT, limit),
-        (SettingId::VISIBILITY_TIMEOUT, timeout.fact),
+        (SettingId::AcksLate, late),
+        (SettingId::RejectOnWorkerLost, rejects),
+        (SettingId::HandlerTimeout, limit),
+        (SettingId::VisibilityTimeout, timeout.fact),
     ];
     job_severity::rate_redelivery(&mut model, SQS_TIMEOUT);
     model.caveat(CELERY_ROUTING);
@@ -377,7 +377,7 @@ fn add_countdown(
         timeout.ask(app);
     }
     if written.is_set() {
-        app.facts.push((SettingId::DELIVERY_DELAY, written));
+        app.facts.push((SettingId::DeliveryDelay, written));
         app.state_fallbacks(None, Language::Python, context.sources);
     }
 }

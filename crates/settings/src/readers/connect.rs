@@ -161,7 +161,7 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
         model.asks.push(Ask::new("tolerates_all", AnswerKind::Truth, replies).missing("errors.tolerance"));
     }
     let quote = |it: &str| if syntax == Syntax::Json { format!("\"{it}\"") } else { it.to_owned() };
-    model.facts.push((SettingId::ERROR_TOLERANCE, tolerates));
+    model.facts.push((SettingId::ErrorTolerance, tolerates));
     if is_sink != Some(true) {
         // Without a DLQ, only stopping the task keeps a failed record.
         let stop = tolerance.map(|it| Edit { at: it.span, text: quote("none") });

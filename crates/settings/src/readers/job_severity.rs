@@ -43,7 +43,7 @@ const BROKER_DEFAULT: Assumption = Assumption::new(
 
 /// Rates what happens to a failed BullMQ or Sidekiq job.
 pub(super) fn rate_failures(model: &mut QueueModel, is_discard_intended: bool) {
-    let is_default = model.fact(SettingId::MAX_ATTEMPTS).is_default();
+    let is_default = model.fact(SettingId::MaxAttempts).is_default();
     model.note(
         &one_try::RULE,
         if is_default { Assumption::DEFAULT_INSTALLATION } else { Assumption::EXPLICIT_CHOICE },
@@ -51,7 +51,7 @@ pub(super) fn rate_failures(model: &mut QueueModel, is_discard_intended: bool) {
     for rule in [&no_letters::RULE, &letters_expire::RULE] {
         if is_discard_intended {
             model.note(rule, HANDLED);
-        } else if model.fact(SettingId::DLQ_RETENTION).known() >= Some(DAY) {
+        } else if model.fact(SettingId::DlqRetention).known() >= Some(DAY) {
             model.note(rule, Assumption::EXPLICIT_CHOICE);
         } else {
             model.rate(rule, Severity::Warning);
@@ -76,13 +76,13 @@ pub(super) fn rate_convention(models: &mut [QueueModel]) {
 
 /// Rates the redelivery of a Celery task. Without a time limit, only a timeout below `usual` milliseconds is a warning.
 pub(super) fn rate_redelivery(model: &mut QueueModel, usual: i64) {
-    let timeout = model.fact(SettingId::VISIBILITY_TIMEOUT).clone();
+    let timeout = model.fact(SettingId::VisibilityTimeout).clone();
     let run = &run_outlives_lease::RULE;
     if !matches!(timeout, Fact::Known { place: Some(_), .. }) {
         model.assume(run, BROKER_DEFAULT);
         model.assume(&wait_outlives_lease::RULE, BROKER_DEFAULT);
     }
-    match *model.fact(SettingId::HANDLER_TIMEOUT) {
+    match *model.fact(SettingId::HandlerTimeout) {
         Fact::Known { place: Some(limit), .. } => model.point(run, limit),
         _ if timeout.known().is_some_and(|it| it < usual) => model.assume(run, NO_TIME_LIMIT),
         _ => model.note(run, NO_TIME_LIMIT),

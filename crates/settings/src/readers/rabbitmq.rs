@@ -266,7 +266,7 @@ impl Definitions<'_> {
             None => self.without_dlx(&mut model, queue, &limit),
         }
         Self::delivery_limit(&mut model, limit, needs_version);
-        model.facts.extend(self.duration(queue, "message-ttl").map(|it| (SettingId::RETENTION, it)));
+        model.facts.extend(self.duration(queue, "message-ttl").map(|it| (SettingId::Retention, it)));
         self.lifetime(&mut model, queue, false);
         if let Some(purpose) = parking_purpose(queue).filter(|_| route.is_none()) {
             parking::review(&mut model, purpose, broker.answers);
@@ -309,7 +309,7 @@ impl Definitions<'_> {
             }
             let patch = self.fixes.extend_ttl(queue, self.bounds.look.max(14 * DAY));
             model.patches.extend(patch.map(|it| it.needs(Applicability::NeedsDecision)));
-            require(&mut model, SettingId::DLQ_RETENTION, ttl);
+            require(&mut model, SettingId::DlqRetention, ttl);
         }
         self.lifetime(&mut model, queue, true);
         rabbitmq_spelling::report(queue, &mut model);
@@ -319,8 +319,8 @@ impl Definitions<'_> {
     /// Records and rates the settings that can delete the queue itself: `durable`, `auto_delete` and `expires`.
     fn lifetime(&self, model: &mut QueueModel, queue: &Queue, is_dlq: bool) {
         let flags = [
-            ("durable", true, SettingId::DURABLE, Remedy::MakeDurable),
-            ("auto_delete", false, SettingId::AUTO_DELETE, Remedy::DisableAutoDelete),
+            ("durable", true, SettingId::Durable, Remedy::MakeDurable),
+            ("auto_delete", false, SettingId::AutoDelete, Remedy::DisableAutoDelete),
         ];
         for (key, safe, id, remedy) in flags {
             if let Some(node) = queue.node.get(key).filter(|it| it.truth() != Some(safe)) {
@@ -333,14 +333,14 @@ impl Definitions<'_> {
             }
         }
         if let Some(expiry) = self.duration(queue, "expires") {
-            require(model, SettingId::QUEUE_EXPIRY, expiry);
+            require(model, SettingId::QueueExpiry, expiry);
         }
-        let expiry = model.fact(SettingId::QUEUE_EXPIRY).known();
-        let is_cleaned_up = expiry.is_some() || model.fact(SettingId::AUTO_DELETE).known() == Some(1);
+        let expiry = model.fact(SettingId::QueueExpiry).known();
+        let is_cleaned_up = expiry.is_some() || model.fact(SettingId::AutoDelete).known() == Some(1);
         let is_temporary = queue.is_named(TEMPORARY_WORDS)
             || queue.node.get("exclusive").and_then(Node::truth) == Some(true)
             || (is_cleaned_up
-                && model.fact(SettingId::DURABLE).known() == Some(0)
+                && model.fact(SettingId::Durable).known() == Some(0)
                 && queue.argument("dead-letter-exchange").is_none());
         for rule in [&non_durable_queue::RULE, &auto_delete_queue::RULE, &expiring_queue::RULE] {
             if is_dlq {
@@ -402,9 +402,9 @@ impl Definitions<'_> {
         if matches!(&limit, Fact::Unknown(name) if name == "version") {
             let ask = Ask::new("broker_version", AnswerKind::Number, Vec::new());
             model.asks.push(if needs_version { ask.missing("rabbitmq_version") } else { ask });
-            model.facts.push((SettingId::MAX_ATTEMPTS, limit));
+            model.facts.push((SettingId::MaxAttempts, limit));
         } else {
-            require(model, SettingId::MAX_ATTEMPTS, limit);
+            require(model, SettingId::MaxAttempts, limit);
         }
     }
 

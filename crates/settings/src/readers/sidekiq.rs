@@ -226,7 +226,7 @@ fn model(lineage: &[&Job], span: Span, application: &Application, context: &Cont
     if is_certain {
         model.patches = [letters, change(Remedy::AllowRetries, retry, "5")].into_iter().flatten().collect();
     }
-    model.facts = vec![(SettingId::MAX_ATTEMPTS, attempts)];
+    model.facts = vec![(SettingId::MaxAttempts, attempts)];
     job_severity::rate_failures(&mut model, is_discard_intended);
     // `retry: false` deletes jobs as a side effect, but `dead: false` has no other purpose.
     if tries.is_some() && !is_discard_intended {

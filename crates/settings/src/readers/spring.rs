@@ -510,7 +510,7 @@ impl<'a> Application<'a> {
         let measure = Measure { attempts: attempts.known().filter(|it| *it > 1), ..Measure::default() };
         model.measures.push((Hazard::FailureDiscarded, measure));
         model.patches.extend(handling.fix.and_then(|it| Patch::of(Remedy::KeepFailures, vec![it], None)));
-        model.facts.push((SettingId::MAX_ATTEMPTS, attempts));
+        model.facts.push((SettingId::MaxAttempts, attempts));
         model
     }
 
@@ -520,8 +520,8 @@ impl<'a> Application<'a> {
         model.margins.run_doubled_after = each;
         model.measures.push((Hazard::RedeliveredWhileRunning, Measure::after(each)));
         model.facts = vec![
-            (SettingId::VISIBILITY_TIMEOUT, interval.clone()),
-            (SettingId::MAX_POLL_RECORDS, records.clone()),
+            (SettingId::VisibilityTimeout, interval.clone()),
+            (SettingId::MaxPollRecords, records.clone()),
         ];
         let Some(seconds) = self.answers.number("longest_run") else {
             let longer = Behavior { run_may_outlive: true, ..model.behavior };

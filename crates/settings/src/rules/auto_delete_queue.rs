@@ -30,11 +30,11 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-    if queue.model.fact(SettingId::AUTO_DELETE).known() != Some(1) {
+    if queue.model.fact(SettingId::AutoDelete).known() != Some(1) {
         return Vec::new();
     }
     vec![Violation {
-        span: queue.span_of(SettingId::AUTO_DELETE),
+        span: queue.span_of(SettingId::AutoDelete),
         fix: queue.fix(Remedy::DisableAutoDelete, Applicability::NeedsDecision),
         ..Violation::default()
     }]

@@ -46,16 +46,16 @@ fn check(queue: &Queue) -> Vec<Violation> {
     let is_deliberate = queue.bounds.unread == Bounds::default().unread
         && queue
             .model
-            .fact(SettingId::RETENTION)
+            .fact(SettingId::Retention)
             .known()
             .is_some_and(|it| it > AMPLE_RETENTION || !queue.model.behavior.has_letters);
     queue.if_reachable(Hazard::ExpiredUnread, |found| {
         Violation {
             message: found.measure.after.and(Some(AFTER)),
-            span: queue.span_of(SettingId::RETENTION),
+            span: queue.span_of(SettingId::Retention),
             assumptions: vec![queue.outage()],
             fix: queue.fix(Remedy::RetainThroughOutage, Applicability::NeedsDecision),
-            adjustable: Some(SettingId::RETENTION),
+            adjustable: Some(SettingId::Retention),
             ..found
         }
         .note_if(is_deliberate, Assumption::EXPLICIT_CHOICE)

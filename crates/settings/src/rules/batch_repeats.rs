@@ -47,13 +47,13 @@ fn check(queue: &Queue) -> Vec<Violation> {
         } else {
             Applicability::NeedsHandlerChange
         };
-        let is_partial = queue.model.fact(SettingId::PARTIAL_BATCH_RESPONSE).known() == Some(1);
+        let is_partial = queue.model.fact(SettingId::PartialBatchResponse).known() == Some(1);
         // An explicit batch size that equals the default counts as the default.
         let is_default =
-            !is_partial && queue.model.fact(SettingId::BATCH_SIZE).known() == Some(crate::aws::BATCH);
+            !is_partial && queue.model.fact(SettingId::BatchSize).known() == Some(crate::aws::BATCH);
         Violation {
             assumptions: if is_partial { Vec::new() } else { vec![NOT_IDEMPOTENT] },
-            span: queue.span_of(SettingId::BATCH_SIZE).or(queue.model.consumer_span),
+            span: queue.span_of(SettingId::BatchSize).or(queue.model.consumer_span),
             fix: queue.fix(Remedy::IsolateFailures, applicability),
             ..found
         }

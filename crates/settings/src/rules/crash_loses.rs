@@ -32,11 +32,11 @@ pub(crate) static RULE: Rule = Rule {
 
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::LostInCrash, |found| Violation {
-        span: queue.span_of(SettingId::ACKS_LATE),
+        span: queue.span_of(SettingId::AcksLate),
         fix: queue.fix(Remedy::AcknowledgeLate, Applicability::NeedsHandlerChange),
         assumptions: vec![
             queue
-                .span_of(SettingId::ACKS_LATE)
+                .span_of(SettingId::AcksLate)
                 .map_or(Assumption::DEFAULT_INSTALLATION, |_| Assumption::EXPLICIT_CHOICE),
         ],
         ..found

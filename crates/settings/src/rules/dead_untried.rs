@@ -39,10 +39,10 @@ const AFTER: Text = Text {
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::DeadLetteredUnprocessed, |found| Violation {
         message: found.measure.after.and(Some(AFTER)),
-        span: queue.span_of(SettingId::RESERVED_CONCURRENCY),
+        span: queue.span_of(SettingId::ReservedConcurrency),
         assumptions: vec![queue.throttling()],
         fix: queue.fix(Remedy::SurviveThrottling, Applicability::NeedsDecision),
-        adjustable: Some(SettingId::MAX_ATTEMPTS),
+        adjustable: Some(SettingId::MaxAttempts),
         ..found
     })
 }

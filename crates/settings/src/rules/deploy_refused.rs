@@ -132,22 +132,20 @@ fn check(queue: &Queue) -> Vec<Violation> {
     let violations = queue.model.violated.iter().map(|(constraint, patch)| {
         let (reason, message, span) = match constraint {
             Constraint::TimeoutOverLease => {
-                (TIMEOUT_REASON, TIMEOUT_OVER_LEASE, queue.span_of(SettingId::VISIBILITY_TIMEOUT))
+                (TIMEOUT_REASON, TIMEOUT_OVER_LEASE, queue.span_of(SettingId::VisibilityTimeout))
             }
-            Constraint::Concurrency => {
-                ("concurrency", CONCURRENCY, queue.span_of(SettingId::MAX_CONCURRENCY))
-            }
+            Constraint::Concurrency => ("concurrency", CONCURRENCY, queue.span_of(SettingId::MaxConcurrency)),
             Constraint::BatchWithoutWindow => {
-                ("batch_without_window", BATCH_WITHOUT_WINDOW, queue.span_of(SettingId::BATCH_SIZE))
+                ("batch_without_window", BATCH_WITHOUT_WINDOW, queue.span_of(SettingId::BatchSize))
             }
             Constraint::BatchTooLarge => {
-                ("batch_too_large", BATCH_TOO_LARGE, queue.span_of(SettingId::BATCH_SIZE))
+                ("batch_too_large", BATCH_TOO_LARGE, queue.span_of(SettingId::BatchSize))
             }
             Constraint::WindowOnFifo => {
-                ("window_on_fifo", WINDOW_ON_FIFO, queue.span_of(SettingId::BATCH_WINDOW))
+                ("window_on_fifo", WINDOW_ON_FIFO, queue.span_of(SettingId::BatchWindow))
             }
             Constraint::DlqOfOtherType => {
-                ("dlq_of_other_type", DLQ_OF_OTHER_TYPE, queue.span_of(SettingId::FIFO))
+                ("dlq_of_other_type", DLQ_OF_OTHER_TYPE, queue.span_of(SettingId::Fifo))
             }
             Constraint::OutOfRange => {
                 let (limit, span) = queue.model.aws.out_of_range.unzip();

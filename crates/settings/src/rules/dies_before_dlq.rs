@@ -39,9 +39,9 @@ const AFTER: Text = Text {
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::ExpiredBeforeDlq, |found| Violation {
         message: found.measure.after.and(Some(AFTER)),
-        span: queue.span_of(SettingId::RETENTION).or(queue.span_of(SettingId::MAX_ATTEMPTS)),
+        span: queue.span_of(SettingId::Retention).or(queue.span_of(SettingId::MaxAttempts)),
         fix: queue.fix(Remedy::RetainThroughRetries, Applicability::Safe),
-        adjustable: Some(SettingId::RETENTION),
+        adjustable: Some(SettingId::Retention),
         ..found
     })
 }

@@ -35,11 +35,11 @@ const AFTER: Text = Text {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-    let Some(expiry) = queue.model.fact(SettingId::QUEUE_EXPIRY).known() else { return Vec::new() };
+    let Some(expiry) = queue.model.fact(SettingId::QueueExpiry).known() else { return Vec::new() };
     vec![Violation {
         message: Some(AFTER),
         measure: Measure::after(Some(expiry)),
-        span: queue.span_of(SettingId::QUEUE_EXPIRY),
+        span: queue.span_of(SettingId::QueueExpiry),
         ..Violation::default()
     }]
 }

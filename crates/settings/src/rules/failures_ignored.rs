@@ -43,7 +43,7 @@ pub(crate) const NESTED: Assumption = Assumption::new(
 
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::FailureAcknowledged, |found| Violation {
-        span: queue.span_of(SettingId::PARTIAL_BATCH_RESPONSE).or(queue.model.consumer_span),
+        span: queue.span_of(SettingId::PartialBatchResponse).or(queue.model.consumer_span),
         fix: queue.fix(Remedy::ReportBatchFailures, Applicability::NeedsHandlerChange),
         ..found
     })

@@ -60,7 +60,7 @@ const AMPLE_MARGIN: i64 = 2 * 86_400_000;
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::ExpiredInDlq, |found| {
         // Only in SQS does the time in the source queue count against the DLQ's retention period.
-        let retention = queue.model.fact(SettingId::DLQ_RETENTION).known();
+        let retention = queue.model.fact(SettingId::DlqRetention).known();
         let outage = (retention > found.measure.kept).then(|| queue.outage());
         let needs_outage = retention.is_some_and(|it| it >= queue.bounds.look);
         // If the user changed the assumed durations, they are requirements, so a near miss is not lowered to a note.
@@ -68,10 +68,10 @@ fn check(queue: &Queue) -> Vec<Violation> {
         Violation {
             severity: needs_outage.then_some(if is_marginal { Severity::Note } else { Severity::Warning }),
             message: found.measure.kept.map(|kept| if kept == 0 { ON_ARRIVAL } else { KEPT }),
-            span: queue.span_of(SettingId::DLQ_RETENTION).or(queue.model.dlq_span),
+            span: queue.span_of(SettingId::DlqRetention).or(queue.model.dlq_span),
             assumptions: outage.into_iter().chain([queue.dlq_review()]).collect(),
             fix: queue.fix(Remedy::ExtendDlqRetention, Applicability::Safe),
-            adjustable: Some(SettingId::DLQ_RETENTION),
+            adjustable: Some(SettingId::DlqRetention),
             ..found
         }
         .note_if(queue.model.aws.has_dlq_consumer, DLQ_CONSUMED)

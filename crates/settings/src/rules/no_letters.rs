@@ -63,7 +63,7 @@ fn check(queue: &Queue) -> Vec<Violation> {
                 .filter(|it| *it > 1)
                 .and(Some(ATTEMPTS))),
             help: (queue.system == "kafka-connect").then_some(CONNECT_HELP),
-            span: queue.span_of(SettingId::REMOVE_ON_FAIL).or(queue.span_of(SettingId::ERROR_TOLERANCE)),
+            span: queue.span_of(SettingId::RemoveOnFail).or(queue.span_of(SettingId::ErrorTolerance)),
             fix: queue.fix(Remedy::KeepFailures, applicability),
             ..found
         }

@@ -28,11 +28,11 @@ pub(crate) static RULE: Rule = Rule {
 };
 
 fn check(queue: &Queue) -> Vec<Violation> {
-    if queue.model.fact(SettingId::DURABLE).known() != Some(0) {
+    if queue.model.fact(SettingId::Durable).known() != Some(0) {
         return Vec::new();
     }
     vec![Violation {
-        span: queue.span_of(SettingId::DURABLE),
+        span: queue.span_of(SettingId::Durable),
         fix: queue.fix(Remedy::MakeDurable, Applicability::NeedsDecision),
         ..Violation::default()
     }]

@@ -31,9 +31,9 @@ pub(crate) static RULE: Rule = Rule {
 
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::NeverRetried, |found| Violation {
-        span: queue.span_of(SettingId::MAX_ATTEMPTS),
+        span: queue.span_of(SettingId::MaxAttempts),
         fix: queue.fix(Remedy::AllowRetries, Applicability::NeedsDecision),
-        adjustable: Some(SettingId::MAX_ATTEMPTS),
+        adjustable: Some(SettingId::MaxAttempts),
         ..found
     })
 }

@@ -31,7 +31,7 @@ pub(crate) static RULE: Rule = Rule {
 
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::Reordered, |found| Violation {
-        span: queue.span_of(SettingId::MAX_ATTEMPTS),
+        span: queue.span_of(SettingId::MaxAttempts),
         ..found
     })
 }

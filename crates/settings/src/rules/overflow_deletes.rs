@@ -30,7 +30,7 @@ pub(crate) static RULE: Rule = Rule {
 
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::Overflowed, |found| Violation {
-        span: queue.span_of(SettingId::RETENTION),
+        span: queue.span_of(SettingId::Retention),
         fix: queue.fix(Remedy::KeepFailures, Applicability::NeedsDecision),
         ..found
     })

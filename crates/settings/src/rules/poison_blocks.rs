@@ -80,7 +80,7 @@ fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::HeadOfLineBlocked, |found| Violation {
         message: found.measure.after.and(Some(AFTER)).or(is_connect.then_some(stops)),
         help: is_connect.then_some(if fix.is_some() { SINK_HELP } else { CONNECT_HELP }),
-        span: queue.span_of(SettingId::ERROR_TOLERANCE),
+        span: queue.span_of(SettingId::ErrorTolerance),
         fix,
         ..found
     })

@@ -47,13 +47,13 @@ const AFTER: Text = Text {
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::RedeliveredWhileRunning, |found| {
         // Without a time limit the fix adds one, which stops long tasks.
-        let has_limit = queue.model.fact(SettingId::HANDLER_TIMEOUT).known().is_some();
+        let has_limit = queue.model.fact(SettingId::HandlerTimeout).known().is_some();
         let applicability = if has_limit { Applicability::Safe } else { Applicability::NeedsDecision };
         Violation {
             message: found.measure.after.and(Some(AFTER)),
-            span: queue.span_of(SettingId::VISIBILITY_TIMEOUT),
+            span: queue.span_of(SettingId::VisibilityTimeout),
             fix: queue.fix(Remedy::CoverRunTime, applicability),
-            adjustable: Some(SettingId::VISIBILITY_TIMEOUT),
+            adjustable: Some(SettingId::VisibilityTimeout),
             ..found
         }
     })

@@ -59,16 +59,16 @@ const HEADROOM: Assumption = Assumption::new(
 fn causes_wait(queue: &Queue) -> bool {
     let value = |id| queue.model.fact(id).known();
     // A negative reserved concurrency means that there is none.
-    let is_throttled = value(SettingId::RESERVED_CONCURRENCY).is_some_and(|reserved| {
-        reserved >= 0 && value(SettingId::MAX_CONCURRENCY).is_none_or(|limit| limit > reserved)
+    let is_throttled = value(SettingId::ReservedConcurrency).is_some_and(|reserved| {
+        reserved >= 0 && value(SettingId::MaxConcurrency).is_none_or(|limit| limit > reserved)
     });
     // The batching window leaves the handler less than half of its timeout.
-    let is_window_long = value(SettingId::VISIBILITY_TIMEOUT)
+    let is_window_long = value(SettingId::VisibilityTimeout)
         .zip(
-            value(SettingId::BATCH_WINDOW)
-                .map(|it| if value(SettingId::BATCH_SIZE) == Some(1) { 0 } else { it }),
+            value(SettingId::BatchWindow)
+                .map(|it| if value(SettingId::BatchSize) == Some(1) { 0 } else { it }),
         )
-        .zip(value(SettingId::HANDLER_TIMEOUT))
+        .zip(value(SettingId::HandlerTimeout))
         .is_some_and(|((visibility, window), timeout)| visibility.saturating_sub(window) < timeout / 2);
     // A throttling time other than the default comes from the user, who therefore expects throttling.
     is_throttled || is_window_long || queue.bounds.busy != Bounds::default().busy
@@ -78,10 +78,10 @@ fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::RedeliveredWhileWaiting, |found| {
         Violation {
             message: found.measure.after.filter(|it| *it > 0).and(Some(AFTER)),
-            span: queue.span_of(SettingId::VISIBILITY_TIMEOUT),
+            span: queue.span_of(SettingId::VisibilityTimeout),
             assumptions: is_aws(queue.system).then_some(THROTTLED_BATCH).into_iter().collect(),
             fix: queue.fix(Remedy::CoverWaitTime, Applicability::Safe),
-            adjustable: Some(SettingId::VISIBILITY_TIMEOUT),
+            adjustable: Some(SettingId::VisibilityTimeout),
             ..found
         }
         .note_if(is_aws(queue.system) && !causes_wait(queue), HEADROOM)

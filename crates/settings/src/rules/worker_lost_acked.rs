@@ -35,11 +35,11 @@ pub(crate) static RULE: Rule = Rule {
 
 fn check(queue: &Queue) -> Vec<Violation> {
     queue.if_reachable(Hazard::CrashAcknowledged, |found| Violation {
-        span: queue.span_of(SettingId::REJECT_ON_WORKER_LOST).or(queue.span_of(SettingId::ACKS_LATE)),
+        span: queue.span_of(SettingId::RejectOnWorkerLost).or(queue.span_of(SettingId::AcksLate)),
         fix: queue.fix(Remedy::RequeueOnWorkerLost, Applicability::NeedsDecision),
         assumptions: vec![
             queue
-                .span_of(SettingId::REJECT_ON_WORKER_LOST)
+                .span_of(SettingId::RejectOnWorkerLost)
                 .map_or(Assumption::DEFAULT_INSTALLATION, |_| Assumption::EXPLICIT_CHOICE),
         ],
         ..found

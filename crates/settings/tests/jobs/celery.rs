@@ -31,7 +31,7 @@ fn imports_and_tuples_give_the_value_that_python_computes() {
         &project!("py-two-packages-module", "shared/limits.py", "worker/limits.py", "worker/app.py"),
         &project!("py-tuple", "app.py"),
     ] {
-        assert_eq!(setting(files, SettingId::VISIBILITY_TIMEOUT), Some(43_200_000), "{files:?}");
+        assert_eq!(setting(files, SettingId::VisibilityTimeout), Some(43_200_000), "{files:?}");
     }
 }
 
@@ -233,7 +233,7 @@ fn generated_constants_agree_with_python_or_are_undecidable() {
         let late = ("shop/jobs/late.py", "from .app import app\napp.conf.task_acks_late = True\n");
         files.push(late);
         let queue = check(&files).queues.remove(0);
-        match queue.settings.iter().find(|it| it.id == SettingId::HANDLER_TIMEOUT).and_then(|it| it.value) {
+        match queue.settings.iter().find(|it| it.id == SettingId::HandlerTimeout).and_then(|it| it.value) {
             Some(limit) if limit == seconds * 1000 => known += 1,
             None if matches!(queue.status, QueueStatus::Undecidable { .. }) => {}
             limit => wrong.push(format!("{limit:?} ms instead of {seconds} s: {files:?}")),

@@ -142,8 +142,7 @@ fn known_values_are_those_that_node_computes() {
     for (files, actual) in projects.iter().zip(output.lines()) {
         let analysis =
             check(&files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect::<Vec<_>>());
-        let attempts =
-            analysis.queues[0].settings.iter().find(|it| it.id == SettingId::MAX_ATTEMPTS).unwrap();
+        let attempts = analysis.queues[0].settings.iter().find(|it| it.id == SettingId::MaxAttempts).unwrap();
         if let Some(value) = attempts.value {
             known += 1;
             wrong.extend(

@@ -8,7 +8,7 @@ pub(super) fn attempts(code: &str, others: &[(&str, &str)]) -> Option<i64> {
     let code = if code.contains("QUEUE") { code.to_owned() } else { format!("{code}\nQUEUE") };
     let code = code.replace("QUEUE", "new Queue('a', { defaultJobOptions: o });");
     let code = format!("import {{ Queue }} from 'bullmq';\n{code}");
-    setting(&[&[("app/src/jobs/q.ts", &*code)], others].concat(), SettingId::MAX_ATTEMPTS)
+    setting(&[&[("app/src/jobs/q.ts", &*code)], others].concat(), SettingId::MaxAttempts)
 }
 
 #[test]

@@ -10,7 +10,7 @@ fn timeout(code: &str, others: &[(&str, &str)]) -> Option<i64> {
         app.conf.broker_transport_options = {{'visibility_timeout': T}}\n"
     );
     let files = [&[("site/shop/jobs/app.py", &*code)], others].concat();
-    setting(&files, SettingId::VISIBILITY_TIMEOUT).map(|it| it / 1000)
+    setting(&files, SettingId::VisibilityTimeout).map(|it| it / 1000)
 }
 
 #[test]
@@ -45,7 +45,7 @@ fn a_variable_is_known_only_if_every_assignment_is() {
 fn a_file_that_only_builds_a_signature_is_read() {
     let app = ("app.py", "from celery import Celery\napp = Celery('a', broker='redis://')");
     let files = [app, ("views.py", "from jobs import export\nexport.signature(countdown=30).delay()")];
-    assert_eq!(setting(&files, SettingId::DELIVERY_DELAY), Some(30_000));
+    assert_eq!(setting(&files, SettingId::DeliveryDelay), Some(30_000));
 }
 
 #[test]

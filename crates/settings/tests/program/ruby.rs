@@ -14,6 +14,6 @@ fn constants_are_found_in_their_namespace() {
         ("n = 2\n  n = 6 if a\n  sidekiq_options retry: n", None),
     ] {
         let job = format!("class A\n  include Sidekiq::Job\n  {body}\nend\n");
-        assert_eq!(setting(&[("app/a.rb", &job), limits], SettingId::MAX_ATTEMPTS), expected, "{body}");
+        assert_eq!(setting(&[("app/a.rb", &job), limits], SettingId::MaxAttempts), expected, "{body}");
     }
 }
