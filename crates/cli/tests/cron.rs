@@ -56,7 +56,7 @@ fn schedule_files_give_the_expected_results() {
             "starts": starts("count").sum::<u64>(),
             "first": starts("first").min(),
             "peak": report["week"]["peak"]["load"],
-            "system": report["crontab"]["system"],
+            "system": report["files"][0]["system"],
             "status": run.status,
         });
         // The file's name must not satisfy a pattern.

@@ -1,5 +1,6 @@
 // The native CLI, the npm package and the page write the same cron reports.
 import { mkdirSync, writeFileSync } from 'node:fs';
+import type { CronOptions } from '../../../web/src/entries/engine/headless.ts';
 import { downloaded, input, NOW, openFiles, press, test, words, ZONE } from '../cron-page.ts';
 import { dist } from '../elsewhere.ts';
 import { expect, replace, speak, whole } from '../lab.ts';
@@ -84,33 +85,38 @@ test('the package rejects what the CLI rejects, with a code and a sentence', asy
   await expect(analyzeCron(twoJobs, { jobs: [{ job: 'c' }] })).rejects.toMatchObject({ code: 'no_such_entry' });
 });
 
-test('readCrontab keeps its options, results and codes, and rejects an unknown zone', async () => {
-  const { readCrontab } = await engine();
-  const job = { minutes: '30', weight: '', isPinned: false, after: '' };
-  const known = (a: object, b: object = {}) => new Map(Object.entries({ '1 a': { ...job, ...a }, '1 b': { ...job, ...b } }));
-  const moved = (line: number, to: string) => ({ spread: { view: { moves: [{ line, to }] } } });
-  const utc = { zone: 'UTC' };
-  for (const [options, expected] of [
+test('analyzeCron applies job settings, and lists the invalid ones if it is lenient', async () => {
+  const { analyzeCron } = await engine();
+  const jobs = (a: object, b: object = {}) => [
+    { job: '1 a', minutes: 30, ...a },
+    { job: '1 b', minutes: 30, ...b },
+  ];
+  const moved = (line: number, to: string) => ({ proposal: { spread: { moves: [{ line, to }] } } });
+  const cases: [CronOptions, Record<string, unknown>][] = [
     [
-      { firstDay: 20_446, zone: 'Europe/Berlin' },
-      { firstDay: 20_446, names: ['1 a', '1 b'], change: { monday: 20_535 } },
+      { first_day: 20_446, zone: 'Europe/Berlin' },
+      { first_day: 20_446, jobs: [{ id: '1 a' }, { id: '1 b' }], clock_change: { week: '2026-03-23' } },
     ],
-    [{ isSpread: true, known: known({ isPinned: true }, { after: '1 a' }) }, moved(2, '30 2 * * *')],
-    [{ shifts: new Map([['0 2 * * * 1 a', -5]]) }, moved(1, '55 1 * * *')],
+    [{ spread: true, jobs: jobs({ pinned: true }, { after: ['1 a'] }) }, moved(2, '30 2 * * *')],
+    [{ jobs: [{ job: '1 a', shift: -5 }] }, moved(1, '55 1 * * *')],
     [
-      { known: known({ minutes: 'x' }), bound: '0' },
-      { badLines: [1], badTerms: 'terms_out_of_range', bound: 1 },
+      { jobs: jobs({ minutes: 2 ** 32 - 1 }), max_load: 0 },
+      { option_errors: [{ code: 'demand_out_of_range', line: 1 }, { code: 'terms_out_of_range' }], max_load: 1 },
     ],
     [
-      { isSpread: true, known: known({ after: 'gone' }) },
-      { badOrder: 'no_order', spread: null },
+      { spread: true, jobs: jobs({ after: ['1 a'] }) },
+      { option_errors: [{ code: 'no_order' }], proposal: null },
     ],
-    [{ isSpread: true, known: known({ after: '1 b' }, { after: '1 a' }) }, { badOrder: 'order_out_of_reach' }],
-  ] as const) {
-    expect(await readCrontab(twoJobs, { ...utc, ...options })).toMatchObject(expected);
+    [
+      { spread: true, jobs: jobs({ after: ['gone'] }) },
+      { option_errors: [{ code: 'no_such_entry' }], proposal: null },
+    ],
+    [{ spread: true, jobs: jobs({ after: ['1 b'] }, { after: ['1 a'] }) }, { option_errors: [{ code: 'order_out_of_reach' }] }],
+  ];
+  for (const [options, expected] of cases) {
+    expect(await analyzeCron(twoJobs, { zone: 'UTC', lenient: true, ...options })).toMatchObject(expected);
   }
-  expect(await readCrontab('')).toMatchObject({ crontab: { lines: 0, entries: [], faults: [] }, week: { peak: { load: 0 } } });
-  expect(await readCrontab(twoJobs, { zone: 'Mars/Olympus' })).toBe('bad_zone');
-  expect(await readCrontab(twoJobs, { firstDay: -1 })).toBe('day_out_of_range');
-  expect(await readCrontab('\n'.repeat(2_001))).toBe('too_many_lines');
+  await expect(analyzeCron('')).rejects.toMatchObject({ code: 'empty' });
+  await expect(analyzeCron(twoJobs, { first_day: -1 })).rejects.toMatchObject({ code: 'day_out_of_range' });
+  await expect(analyzeCron('0 2 * * * a\n'.repeat(2_001))).rejects.toMatchObject({ code: 'too_many_lines' });
 });

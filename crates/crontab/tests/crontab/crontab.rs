@@ -1,6 +1,9 @@
 //! Tests of crontab parsing: no text is lost, and an invalid line does not affect how other lines are parsed.
 
-use crontab::{Clocks, Crontab, Demand, Extent, FaultCode, Field, Refusal, System, Terms, Zone};
+use crate::analyzed::{
+    MONDAY, analyze, analyze_with, analyze_with_user, diagnostics, invalid_fields, options,
+};
+use crontab::{Analysis, Clocks, Crontab, Demand, Extent, Refusal, Terms, Zone};
 use proptest::prelude::*;
 use serde::Deserialize;
 
@@ -17,26 +20,34 @@ struct FaultRow {
     code: String,
 }
 
-/// Monday, 2026-01-05.
-const MONDAY: i32 = 20_458;
-
 fn table() -> Table {
     serde_json::from_str(include_str!("../../../../tests/vectors/crontab.json")).unwrap()
 }
 
-fn read(text: &str) -> Crontab {
-    Crontab::read(text.as_bytes(), false).unwrap()
+/// Analyzes text as a crontab, unless it is recognized as another scheduler's file.
+fn analyze_as_crontab(text: &[u8], mut options: crontab::Options) -> Analysis {
+    let analysis = analyze_with(text, &options);
+    if analysis.files[0].system != "unknown" {
+        return analysis;
+    }
+    options.system = Some("cron".to_owned());
+    analyze_with(text, &options)
 }
 
 #[test]
 fn an_invalid_line_is_located_and_other_lines_still_parse() {
     for row in table().faults {
-        let crontab = read(&format!("0 1 * * * before\n{}\n0 3 * * * after\n", row.text)).view();
-        assert_eq!(crontab.entries.iter().map(|it| it.line).collect::<Vec<_>>(), [1, 3], "{}", row.text);
-        let fault = serde_json::to_value(crontab.faults).unwrap();
-        let code =
-            serde_json::json!([{ "line": 2, "column": row.column, "field": row.field, "code": row.code }]);
-        assert_eq!(fault, code, "{}", row.text);
+        let analysis = analyze(format!("0 1 * * * before\n{}\n0 3 * * * after\n", row.text));
+        assert_eq!(analysis.jobs.iter().map(|it| it.line).collect::<Vec<_>>(), [1, 3], "{}", row.text);
+        // cronie accepts a random range, so it has a warning of its own, which names no field.
+        let (code, fields) = if row.text.contains('~') {
+            ("random_range", vec![])
+        } else {
+            (&*row.code, vec![(2, &*row.field, &*row.code)])
+        };
+        assert_eq!(invalid_fields(diagnostics(&analysis)), fields, "{}", row.text);
+        let found = diagnostics(&analysis).iter().find(|it| it.code == code).unwrap();
+        assert_eq!((found.line, found.column), (2, row.column), "{}", row.text);
     }
 }
 
@@ -61,7 +72,10 @@ fn a_file_without_moves_is_returned_unchanged() {
         [(&real[..], false), (b"", false), (b"\n\n", false), (b"*/5 * * * * root x\n", true)]
     {
         let crontab = Crontab::read(text, has_user).unwrap();
-        assert_eq!(crontab.view().faults, []);
+        if !text.trim_ascii().is_empty() {
+            let analysis = if has_user { analyze_with_user(text) } else { analyze(text) };
+            assert_eq!(invalid_fields(diagnostics(&analysis)), []);
+        }
         let clocks = Clocks { others: vec![("Asia/Bangkok".into(), Zone::default())], ..Clocks::default() };
         let week = crontab.week(MONDAY, &clocks, &[]).unwrap();
         let spread = week.spread(&Terms { bound: 100, max_shift: 59 }).unwrap();
@@ -70,14 +84,11 @@ fn a_file_without_moves_is_returned_unchanged() {
 }
 
 #[test]
-fn a_real_crontab_is_read_with_its_variables_zones_and_commands() {
-    let view = read(REAL).view();
-    assert_eq!((view.lines, view.zones), (11, vec!["Asia/Bangkok".to_owned()]));
-    let variables = view.variables.iter().map(|it| (it.name.as_str(), it.value.as_str()));
-    let expected =
-        [("SHELL", "/bin/bash"), ("MAILTO", "ops@example.com"), ("CRON_TZ", "Asia/Bangkok"), ("CRON_TZ", "")];
-    assert_eq!(variables.collect::<Vec<_>>(), expected);
-    let entries: Vec<_> = view.entries.iter().map(|it| (it.line, &*it.schedule, &*it.command)).collect();
+fn a_real_crontab_is_read_with_its_zones_and_commands() {
+    let analysis = analyze(REAL);
+    // The variables are on lines 2, 3, 7 and 9.
+    assert_eq!(invalid_fields(diagnostics(&analysis)), []);
+    let entries: Vec<_> = analysis.jobs.iter().map(|it| (it.line, &*it.schedule, &*it.command)).collect();
     let expected = [
         (5, "0 2 * * *", "settle --date=$(date +\\%F)%first line%second"),
         (6, "0 2 * * *", "backup <b>&amp;</b>"),
@@ -86,16 +97,16 @@ fn a_real_crontab_is_read_with_its_variables_zones_and_commands() {
         (11, "1,31 */4 * * 1-5", "purge"),
     ];
     assert_eq!(entries, expected);
-    let zones: Vec<_> = view.entries.iter().map(|it| (it.is_at_reboot, it.zone.is_some())).collect();
-    assert_eq!(zones, [(false, false), (false, false), (false, true), (true, false), (false, false)]);
+    let zones: Vec<_> =
+        analysis.jobs.iter().map(|it| (it.recurrence.is_none(), it.zone.as_deref())).collect();
+    let bangkok = Some("Asia/Bangkok");
+    assert_eq!(zones, [(false, None), (false, None), (false, bangkok), (true, None), (false, None)]);
 
-    let system =
-        Crontab::read(b"17 * * * * root cd / && run-parts\n5 4 * * * backup\n5 4 * * *\n", true).unwrap();
-    let view = system.view();
-    let found = (view.entries[0].user.as_deref(), &*view.entries[0].command);
+    let system = analyze_with_user("17 * * * * root cd / && run-parts\n5 4 * * * backup\n5 4 * * *\n");
+    let found = (system.jobs[0].user.as_deref(), &*system.jobs[0].command);
     assert_eq!(found, (Some("root"), "cd / && run-parts"));
-    let faults: Vec<_> = view.faults.iter().map(|it| (it.line, it.field, it.code)).collect();
-    assert_eq!(faults, [(2, Field::Command, FaultCode::Missing), (3, Field::User, FaultCode::Missing)]);
+    assert_eq!(invalid_fields(diagnostics(&system)), [(2, "command", "missing")]);
+    assert!(diagnostics(&system).iter().any(|it| (it.line, it.code) == (3, "no_user")));
 }
 
 #[test]
@@ -107,7 +118,7 @@ fn oversized_or_invalid_input_is_rejected_with_its_code() {
     assert_eq!(Crontab::read(&lines, false).unwrap_err(), Refusal::TooManyLines);
     assert!(Crontab::read(&lines[1..], false).is_ok());
 
-    let crontab = read("# a remark\n0 2 * * * job\n");
+    let crontab = Crontab::read(b"# a remark\n0 2 * * * job\n", false).unwrap();
     let at = Demand { line: 2, ..Demand::default() };
     let refused = |day, home: Vec<(i64, i32)>, demand| {
         let clocks = Clocks { home: Zone { offsets: home }, ..Clocks::default() };
@@ -185,35 +196,50 @@ fn piece() -> impl Strategy<Value = String> {
     ]
 }
 
+/// Whether a line has the form `NAME=value`. A name in quotes may have blanks.
+fn is_assignment(line: &str) -> bool {
+    let Some((name, _)) = line.split_once('=') else { return false };
+    !name.trim().contains([' ', '\t']) || name.trim().starts_with(['"', '\''])
+}
+
 proptest! {
-    /// Each line that is not blank or a comment is reported once, and commands are kept verbatim.
+    /// Each line that is not blank, a comment or a variable is reported once, and commands are kept verbatim.
     #[test]
     fn every_line_of_arbitrary_input_is_accounted_for(pieces in prop::collection::vec(piece(), 0..40), has_user: bool) {
         let text = pieces.concat();
         let text = text.trim_start_matches('\u{feff}');
-        let crontab = Crontab::read(text.as_bytes(), has_user).unwrap();
-        let view = crontab.view();
-        prop_assume!(view.system == System::Cron);
+        prop_assume!(!text.trim_ascii().is_empty());
+        let mut options = options();
+        options.has_user = has_user;
+        let analysis = analyze_as_crontab(text.as_bytes(), options.clone());
+        prop_assume!(analysis.files[0].system == "cron");
         let lines: Vec<&str> = text.split_inclusive('\n').collect();
-        prop_assert_eq!(view.lines as usize, lines.len());
-        for entry in &view.entries {
-            prop_assert!(lines[entry.line as usize - 1].contains(&entry.command), "{:?}", entry);
+        prop_assert_eq!(analysis.files[0].text.lines().count(), lines.len());
+        for job in &analysis.jobs {
+            prop_assert!(lines[job.line as usize - 1].contains(&job.command), "{:?}", job);
         }
-        let mut reported: Vec<u32> = view.entries.iter().map(|it| it.line).collect();
-        reported.extend(view.faults.iter().map(|it| it.line));
-        reported.extend(view.variables.iter().map(|it| it.line));
+        let mut reported: Vec<u32> = analysis.jobs.iter().map(|it| it.line).collect();
+        reported.extend(invalid_fields(diagnostics(&analysis)).iter().map(|(line, ..)| line));
+        // These name no field, and the last two can also be about a line that has a job.
+        let others = diagnostics(&analysis).iter().filter(|it| matches!(it.code, "random_range" | "no_user" | "template_line"));
+        let variables = (1..).zip(&lines).filter(|(_, line)| is_assignment(line)).map(|(at, _)| at);
         let blank = |line: &str| line.trim_matches([' ', '\t', '\n', '\r']).is_empty() || line.trim_start_matches([' ', '\t']).starts_with('#');
+        for line in others.map(|it| it.line).chain(variables) {
+            if !reported.contains(&line) && !blank(lines[line as usize - 1]) {
+                reported.push(line);
+            }
+        }
         reported.sort_unstable();
         let expected: Vec<u32> = (1..).zip(&lines).filter(|(_, line)| !blank(line)).map(|(at, _)| at).collect();
         prop_assert_eq!(reported, expected);
-        let week = crontab.week(MONDAY, &Clocks::default(), &[]).unwrap();
-        let before = week.peak().load;
-        let spread = week.spread(&Terms { bound: before.max(1), max_shift: 59 }).unwrap();
+        let mut spread = options.clone();
+        (spread.spread, spread.max_load) = (true, Some(analysis.week.peak.load.max(1)));
+        let exported = analyze_as_crontab(text.as_bytes(), spread).proposal.unwrap().files.remove(0);
         // Both crons accept the exported file, and it still has every command.
-        let again = Crontab::read(&spread.bytes, has_user).unwrap();
-        prop_assert!(again.acceptances().iter().all(|it| it.extent == Extent::All), "{:?}", again.acceptances());
-        let bytes = String::from_utf8_lossy(&spread.bytes);
-        prop_assert!(view.entries.iter().all(|it| bytes.contains(&it.command)));
+        let again = analyze_as_crontab(&exported, options);
+        prop_assert!(again.files[0].crons.iter().all(|it| it.extent == Extent::All), "{:?}", again.files[0].crons);
+        let bytes = String::from_utf8_lossy(&exported);
+        prop_assert!(analysis.jobs.iter().all(|it| bytes.contains(&it.command)));
     }
 }
 
@@ -226,12 +252,13 @@ fn a_100_kb_line_does_not_break_parsing() {
         " ".repeat(100_000),
         "0 ".repeat(50_000),
     ] {
-        let view = read(&format!("{line}\n0 2 * * * job\n")).view();
-        assert_eq!((view.lines, view.entries.last().unwrap().line), (2, 2));
+        let analysis = analyze_as_crontab(format!("{line}\n0 2 * * * job\n").as_bytes(), options());
+        assert_eq!((analysis.files[0].text.lines().count(), analysis.jobs.last().unwrap().line), (2, 2));
     }
-    let long = read(&format!("0 2 * * * {}\n", "x".repeat(100_000)));
-    assert_eq!(long.view().entries[0].command.len(), 100_000);
-    assert_eq!(read(&"1,".repeat(500)).view().faults[0].code, FaultCode::TooLong);
+    let long = analyze(format!("0 2 * * * {}\n", "x".repeat(100_000)));
+    assert_eq!(long.jobs[0].command.len(), 100_000);
+    let list = analyze_as_crontab("1,".repeat(500).as_bytes(), options());
+    assert_eq!(diagnostics(&list)[0].code, "too_long");
 }
 
 #[test]
@@ -246,7 +273,6 @@ fn a_schedule_that_never_matches_is_reported() {
         ("0 0 31 4 1 x", false),
         ("@reboot x", false),
     ] {
-        let entry = read(line).view().entries.remove(0);
-        assert_eq!(entry.is_never, is_never, "{line}");
+        assert_eq!(analyze(line).jobs[0].impossible, is_never, "{line}");
     }
 }

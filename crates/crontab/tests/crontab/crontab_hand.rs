@@ -1,26 +1,26 @@
 //! Tests of manual moves: where a job ends up, which obstacle is reported, and how the crontab is rewritten.
 
-use crontab::{After, Clocks, Crontab, Demand, Held, Obstacle, Order, Refusal, Shift, Spread, Terms};
-
-/// Monday, 2026-01-05.
-const MONDAY: i32 = 20_458;
+use crate::analyzed::{analyze_with, job, options};
+use crontab::{Held, Obstacle, Options, Proposal};
 
 /// Previews moving the job on `line` by `by` minutes. `minutes` has each job's duration.
 fn held(text: &str, minutes: &[u32], line: u32, by: i32) -> Held {
-    let demands: Vec<_> = (1..)
-        .zip(minutes)
-        .map(|(line, minutes)| Demand { line, minutes: *minutes, ..Demand::default() })
-        .collect();
-    let crontab = Crontab::read(text.as_bytes(), false).unwrap();
-    let week = crontab.week(MONDAY, &Clocks::default(), &demands).unwrap();
-    crontab.held(&week.take(&[], line, &Order::default()).unwrap(), by, 0, 1)
+    let mut options = options();
+    options.day = Some(0);
+    for (line, minutes) in (1..).zip(minutes) {
+        job(&mut options, line).minutes = Some(*minutes);
+    }
+    let analysis = analyze_with(text, &options);
+    analysis.held(&analysis.grip(line).unwrap(), by)
 }
 
-fn by_hand(text: &str, shifts: &[(u32, i32)], order: &Order) -> Spread {
-    let crontab = Crontab::read(text.as_bytes(), false).unwrap();
-    let week = crontab.week(MONDAY, &Clocks::default(), &[]).unwrap();
-    let shifts: Vec<_> = shifts.iter().map(|(line, by)| Shift { line: *line, by: *by }).collect();
-    week.by_hand(&shifts, 1, order)
+/// Moves the job on each line by its number of minutes.
+fn by_hand(text: &str, shifts: &[(u32, i32)], options: &Options) -> Proposal {
+    let mut options = options.clone();
+    for (line, by) in shifts {
+        job(&mut options, *line).shift = Some(*by);
+    }
+    analyze_with(text, &options).proposal.unwrap()
 }
 
 #[test]
@@ -70,12 +70,11 @@ fn a_blocked_or_limited_move_reports_its_obstacle() {
 
 #[test]
 fn a_pinned_job_stays_and_a_line_without_a_job_is_refused() {
-    let crontab = Crontab::read(b"0 2 * * * a\n# remark\n", false).unwrap();
-    let pinned = Demand { line: 1, is_pinned: true, ..Demand::default() };
-    let week = crontab.week(MONDAY, &Clocks::default(), &[pinned]).unwrap();
-    let take = |line| week.take(&[], line, &Order::default());
-    assert_eq!(crontab.held(&take(1).unwrap(), 9, 0, 1).obstacle, Some(Obstacle::Pinned));
-    assert_eq!(take(2).unwrap_err(), Refusal::NoSuchEntry);
+    let mut options = options();
+    job(&mut options, 1).pinned = true;
+    let analysis = analyze_with("0 2 * * * a\n# remark\n", &options);
+    assert_eq!(analysis.held(&analysis.grip(1).unwrap(), 9).obstacle, Some(Obstacle::Pinned));
+    assert_eq!(analysis.grip(2).unwrap_err().code(), "no_such_entry");
 }
 
 #[test]
@@ -88,13 +87,15 @@ fn an_order_change_is_reported_unless_the_jobs_are_independent() {
     assert_eq!(parted(10), []);
     assert_eq!(parted(11), [(1, 2)]);
     assert_eq!(parted(500), [(1, 2), (1, 3)]);
-    let free = Order { is_free: true, after: vec![] };
-    assert_eq!(by_hand(text, &[(1, 60)], &Order::default()).swaps, 1);
-    assert_eq!(by_hand(text, &[(1, 60)], &free).swaps, 0);
+    let mut free = options();
+    free.reorder = true;
+    assert_eq!(by_hand(text, &[(1, 60)], &options()).spread.swaps, 1);
+    assert_eq!(by_hand(text, &[(1, 60)], &free).spread.swaps, 0);
     // Moving both jobs by the same amount keeps their order.
-    assert_eq!(by_hand(text, &[(1, 60), (2, 60)], &Order::default()).swaps, 0);
-    let named = Order { is_free: true, after: vec![After { line: 2, after: 1 }] };
-    assert_eq!(by_hand(text, &[(1, 60)], &named).swaps, 1);
+    assert_eq!(by_hand(text, &[(1, 60), (2, 60)], &options()).spread.swaps, 0);
+    let mut named = free.clone();
+    job(&mut named, 2).after = vec!["1".to_owned()];
+    assert_eq!(by_hand(text, &[(1, 60)], &named).spread.swaps, 1);
 }
 
 #[test]
@@ -112,30 +113,31 @@ fn a_move_keeps_the_field_style_and_every_other_byte() {
     ];
     for (from, by, to) in cases {
         let text = |schedule: &str| format!("# nightly\n{schedule}   job  # as it stood\n\nMAILTO=\"\"\n");
-        let moved = by_hand(&text(from), &[(2, by)], &Order::default());
-        assert_eq!(String::from_utf8(moved.bytes).unwrap(), text(to), "{from} by {by}");
+        let moved = by_hand(&text(from), &[(2, by)], &options());
+        assert_eq!(str::from_utf8(&moved.files[0]).unwrap(), text(to), "{from} by {by}");
     }
 }
 
 #[test]
 fn a_file_in_columns_stays_in_columns() {
     let text = "0    2    *  *  *  a\n10   3    *  *  *  b\n5,35 4    *  *  *  c\n";
-    let moved = by_hand(text, &[(1, 40), (2, 485), (3, 3)], &Order::default());
+    let moved = by_hand(text, &[(1, 40), (2, 485), (3, 3)], &options());
     let columns = "40   2    *  *  *  a\n15   11   *  *  *  b\n8,38 4    *  *  *  c\n";
-    assert_eq!(String::from_utf8(moved.bytes).unwrap(), columns);
+    assert_eq!(str::from_utf8(&moved.files[0]).unwrap(), columns);
     // Fields that are separated by single spaces get no padding.
-    assert_eq!(by_hand("10 2 * * * a\n", &[(1, -5)], &Order::default()).bytes, b"5 2 * * * a\n");
+    assert_eq!(by_hand("10 2 * * * a\n", &[(1, -5)], &options()).files[0], b"5 2 * * * a\n");
 }
 
 #[test]
 fn applying_a_spread_manually_gives_the_same_crontab() {
     let text = include_str!("../../../../tests/crontabs/33-pollers-and-nightly.cron");
-    let crontab = Crontab::read(text.as_bytes(), false).unwrap();
-    let week = crontab.week(MONDAY, &Clocks::default(), &[]).unwrap();
-    let spread = week.spread(&Terms { bound: 7, max_shift: 90 }).unwrap();
-    let shifts: Vec<_> = spread.moves.iter().map(|it| Shift { line: it.line, by: it.by }).collect();
-    let moved = week.by_hand(&shifts, 7, &Order::default());
+    let mut options = options();
+    (options.max_load, options.max_shift, options.spread) = (Some(7), Some(90), true);
+    let Proposal { spread, files, .. } = analyze_with(text, &options).proposal.unwrap();
+    let shifts: Vec<_> = spread.moves.iter().map(|it| (it.line, it.by)).collect();
+    options.spread = false;
+    let moved = by_hand(text, &shifts, &options);
     assert!(!shifts.is_empty());
-    assert_eq!((moved.after, moved.moves, moved.bytes), (spread.after, spread.moves, spread.bytes));
-    assert_eq!(moved.swaps, spread.swaps);
+    assert_eq!((moved.spread.after, moved.spread.moves, moved.files), (spread.after, spread.moves, files));
+    assert_eq!(moved.spread.swaps, spread.swaps);
 }

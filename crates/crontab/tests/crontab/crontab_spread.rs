@@ -1,10 +1,10 @@
 //! Tests of spreading: minimal shifts under a load limit, jobs that cannot move, and the rewritten crontab.
 
-use crontab::{After, Clocks, Crontab, Demand, Order, Reason, Refusal, Spread, Terms};
+use crate::analyzed::{
+    MONDAY, analyze, analyze_with, diagnostics, invalid_fields, job, options, try_analyze,
+};
+use crontab::{Clocks, Crontab, Demand, Reason, Spread, Terms};
 use proptest::prelude::*;
-
-/// Monday, 2026-01-05.
-const MONDAY: i32 = 20_458;
 
 fn spread(text: &str, demands: &[Demand], bound: u32, max_shift: u32) -> Spread {
     let crontab = Crontab::read(text.as_bytes(), false).unwrap();
@@ -170,7 +170,7 @@ proptest! {
         let week = crontab.week(first_day, &clocks, &[]).unwrap();
         let spread = week.spread(&Terms { bound, max_shift: 20 }).unwrap();
         let again = Crontab::read(&spread.bytes, false).unwrap();
-        prop_assert_eq!(&again.view().faults, &vec![]);
+        prop_assert!(invalid_fields(diagnostics(&analyze(&spread.bytes))).is_empty());
         let peak = again.week(first_day, &clocks, &[]).unwrap().peak().load;
         prop_assert_eq!(peak, spread.after, "{} {}", text, String::from_utf8_lossy(&spread.bytes));
         prop_assert!(spread.after <= spread.before && spread.is_reached == (spread.after <= bound));
@@ -180,31 +180,43 @@ proptest! {
 
 #[test]
 fn a_declared_dependency_is_enforced_or_rejected() {
-    let crontab = Crontab::read(b"0 2 * * * delete\n0 2 * * * backup\n*/5 * * * * poll\n", false).unwrap();
-    let demands = [Demand { line: 2, minutes: 30, ..Demand::default() }];
-    let week = crontab.week(MONDAY, &Clocks::default(), &demands).unwrap();
     let spread = |max_shift, after: &[(u32, u32)]| {
-        let after = after.iter().map(|(line, after)| After { line: *line, after: *after }).collect();
-        week.spread_in_order(&Terms { bound: 9, max_shift }, &Order { is_free: false, after })
+        let mut options = options();
+        (options.spread, options.max_load, options.max_shift) = (true, Some(9), Some(max_shift));
+        job(&mut options, 2).minutes = Some(30);
+        for (line, after) in after {
+            job(&mut options, *line).after = vec![after.to_string()];
+        }
+        let analysis = try_analyze("0 2 * * * delete\n0 2 * * * backup\n*/5 * * * * poll\n", &options);
+        analysis.map(|it| it.proposal.unwrap().spread).map_err(|error| error.code())
     };
     let moves = spread(59, &[(1, 2)]).unwrap().moves;
     assert_eq!(moves.iter().map(|it| it.by.abs()).sum::<i32>(), 30);
-    assert_eq!(spread(10, &[(1, 2)]).unwrap_err(), Refusal::OrderOutOfReach);
-    assert_eq!(spread(59, &[(1, 2), (2, 1)]).unwrap_err(), Refusal::OrderOutOfReach);
-    for (line, after) in [(1, 1), (1, 3), (3, 1), (1, 9), (9, 1)] {
-        assert_eq!(spread(59, &[(line, after)]).unwrap_err(), Refusal::NoOrder, "{line} after {after}");
+    assert_eq!(spread(10, &[(1, 2)]).unwrap_err(), "order_out_of_reach");
+    assert_eq!(spread(59, &[(1, 2), (2, 1)]).unwrap_err(), "order_out_of_reach");
+    for (line, after) in [(1, 1), (1, 3), (3, 1)] {
+        assert_eq!(spread(59, &[(line, after)]).unwrap_err(), "no_order", "{line} after {after}");
+    }
+    for (line, after) in [(1, 9), (9, 1)] {
+        assert_eq!(spread(59, &[(line, after)]).unwrap_err(), "no_such_entry", "{line} after {after}");
     }
 }
 
 #[test]
 fn pairs_that_change_order_are_reported() {
-    let crontab = Crontab::read(b"20 2 * * * dump\n21 2 * * * mail\n0 2 * * * report\n", false).unwrap();
-    let pinned = Demand { line: 3, minutes: 30, is_pinned: true, ..Demand::default() };
-    let [dump, mail] = [(1, 20), (2, 5)].map(|(line, minutes)| Demand { line, minutes, ..Demand::default() });
-    let week = crontab.week(MONDAY, &Clocks::default(), &[pinned, dump, mail]).unwrap();
-    let terms = Terms { bound: 1, max_shift: 40 };
-    let kept = week.spread(&terms).unwrap();
-    let free = week.spread_in_order(&terms, &Order { is_free: true, after: vec![] }).unwrap();
+    let spread = |reorder| {
+        let mut options = options();
+        (options.spread, options.max_shift, options.reorder) = (true, Some(40), reorder);
+        for (line, minutes) in [(1, 20), (2, 5), (3, 30)] {
+            job(&mut options, line).minutes = Some(minutes);
+        }
+        job(&mut options, 3).pinned = true;
+        analyze_with("20 2 * * * dump\n21 2 * * * mail\n0 2 * * * report\n", &options)
+            .proposal
+            .unwrap()
+            .spread
+    };
+    let (kept, free) = (spread(false), spread(true));
     assert_eq!((kept.after, kept.swaps, free.after), (1, 0, 1));
     // Running the short job first saves 15 minutes of total shift.
     assert_eq!((kept.minutes, free.minutes), (39, 24));

@@ -1,5 +1,6 @@
 //! Tests of a week's load: start times match cron's, including at clock changes, and overlaps are reported.
 
+use crate::analyzed::MONDAY;
 use crate::cron_loop::{day, starts, zone};
 use crontab::{Clocks, Crontab, Demand, Meeting, Starts, Touched, Zone};
 use proptest::prelude::*;
@@ -21,9 +22,6 @@ struct Row {
     /// Why `cronexpr` rejects this schedule, if it does.
     peer: Option<String>,
 }
-
-/// Monday, 2026-01-05.
-const MONDAY: i32 = 20_458;
 
 fn table() -> Table {
     serde_json::from_str(include_str!("../../../../tests/vectors/crontab.json")).unwrap()

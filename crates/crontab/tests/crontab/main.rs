@@ -1,5 +1,6 @@
 //! The tests of `crontab` as one program, which links faster than one per file.
 
+mod analyzed;
 mod cron_loop;
 mod crontab;
 mod crontab_files;

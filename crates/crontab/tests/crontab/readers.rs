@@ -1,5 +1,6 @@
 //! Tests that each reader applies every setting that affects a job's starts, or reports it.
 
+use crate::analyzed::invalid_fields;
 use crontab::{Analysis, ConcurrencyPolicy, Input, Options, Severity};
 
 /// Options that analyze the week of Monday, 1 June 2026, and treat the input as typed text rather than a file.
@@ -101,7 +102,9 @@ fn ranges_are_those_of_the_scheduler() {
 
 #[test]
 fn a_stray_zero_byte_is_not_utf16() {
-    assert_eq!(crontab::Crontab::read(b"\0\n59", false).unwrap().view().faults.len(), 2);
+    let mut options = options();
+    options.system = Some("cron".into());
+    assert_eq!(invalid_fields(&analyze("\0\n59", &options).files[0].diagnostics).len(), 2);
 }
 
 #[test]
@@ -162,6 +165,7 @@ fn the_limit_counts_schedules_and_not_other_lines() {
     let error = crontab::analyze(&[Input::new("input", jobs.as_bytes())], &options(), &|_, _, _| None);
     assert_eq!(error.unwrap_err().code(), "too_many_lines");
     let jobs = format!("[&a {{ScheduleExpression: cron(0 4 * * ? *)}}{}]", ", *a".repeat(2_000));
-    let view = crontab::Crontab::read(jobs.as_bytes(), false).unwrap().view();
-    assert_eq!((view.entries.len(), view.faults.len()), (2_000, 1));
+    let analysis = analyze(&jobs, &options());
+    let errors = analysis.files[0].diagnostics.iter().filter(|it| it.severity == Severity::Error);
+    assert_eq!((analysis.jobs.len(), errors.count()), (2_000, 1));
 }

@@ -7,8 +7,11 @@ const NOW: &str = "2026-06-03 12:00:30";
 const MONDAY: i32 = 20_605;
 
 fn jobs(text: &str) -> Vec<String> {
-    let entries = Crontab::read(text.as_bytes(), false).unwrap().view().entries;
-    entries.iter().map(|job| format!("{} {}: {}", job.line, job.command, job.schedule)).collect()
+    analyze_at(text, NOW)
+        .jobs
+        .iter()
+        .map(|job| format!("{} {}: {}", job.line, job.command, job.schedule))
+        .collect()
 }
 
 #[test]
