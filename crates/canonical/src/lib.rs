@@ -34,13 +34,7 @@ use std::slice::SliceIndex;
 pub use difference::{Piece, difference};
 pub use fault::{BodyError, BodyFault};
 pub use hash::BodyHash;
-pub use text::{canonical_json, object};
-
-/// For triage. It is not released.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::text::canonical_json_keeping;
-}
+pub use text::{canonical_json, canonical_json_keeping, object};
 
 /// Slices `text` by a byte range that the caller knows to be on character boundaries. Unlike `text[range]` it cannot panic,
 /// so the panic's formatting code, about 5% of each wasm module, is not linked. An invalid range gives an empty string.

@@ -22,7 +22,6 @@ impl<'a> Input<'a> {
 
 /// A character encoding that [`decode`] detects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Encoding {
     /// UTF-8, and the fallback for everything else.
     Utf8,
@@ -34,7 +33,6 @@ pub enum Encoding {
 
 /// Decoded text, and how it was saved.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Decoded<'a> {
     /// The text without its byte order mark. Line ends are unchanged, and valid UTF-8 is not copied.
     pub text: Cow<'a, str>,
