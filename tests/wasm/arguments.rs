@@ -95,31 +95,6 @@ fn numbers_round_trip_up_to_u32_max() {
 }
 
 #[wasm_bindgen_test]
-fn act_and_show_matches_the_separate_calls() {
-    let (mut whole, mut parts) = (course(), course());
-    for action in ["receive_cycle", "redrive"] {
-        let answer = whole.act_and_show(action.into(), "h", true).unwrap();
-        let step = parts.act(action.into()).unwrap();
-        assert_eq!(json(&get(&answer, "events")), json(&get(&step, "events")));
-        let screen = get(&answer, "screen");
-        assert_eq!(json(&screen), json(&parts.screen("h", true).unwrap()));
-        let one_by_one = [
-            ("view", parts.view().unwrap()),
-            ("moments", parts.timeline().unwrap()),
-            ("note", parts.note().unwrap()),
-            ("link", parts.link("h").unwrap().into()),
-        ];
-        for (name, part) in one_by_one {
-            assert_eq!(json(&get(&screen, name)), json(&part), "{name}");
-        }
-        for preview in Array::from(&get(&screen, "previews")).iter() {
-            assert_eq!(json(&get(&preview, "step")), json(&parts.what_if(get(&preview, "move")).unwrap()));
-        }
-    }
-    assert_eq!(Array::from(&get(&whole.screen("", false).unwrap(), "previews")).length(), 0);
-}
-
-#[wasm_bindgen_test]
 fn digits_that_javascript_would_round_are_kept() {
     let mut lab = course();
     let step = lab.act(object("body", bytes(r#"{"id":9007199254740993}"#))).unwrap();

@@ -4,7 +4,7 @@
 use bindings::{error, lifecycle_arguments as arguments, to_js};
 use js_sys::Error;
 use lifecycle::operator::Operator;
-use lifecycle::{ActedView, Lifecycle, Session, SessionViews as _};
+use lifecycle::{Lifecycle, Session, SessionViews as _};
 use wasm_bindgen::prelude::*;
 
 /// A session of the lifecycle lab.
@@ -55,31 +55,6 @@ impl LifecycleLab {
         to_js(&self.0.lab().step_view(&step))
     }
 
-    /// Applies one action, like [`LifecycleLab::act`]. Returns its result, its events in order, and the whole new screen.
-    ///
-    /// # Errors
-    /// As [`LifecycleLab::act`].
-    #[wasm_bindgen(js_name = actAndShow)]
-    pub fn act_and_show(
-        &mut self,
-        action: JsValue,
-        options: &str,
-        with_previews: bool,
-    ) -> Result<JsValue, Error> {
-        let action = arguments::action(&action)?;
-        let step = self.0.act(&action).map_err(error::history_full)?;
-        let screen = self.0.screen(options, with_previews);
-        to_js(&ActedView { answer: step.answer, events: step.events, screen })
-    }
-
-    /// Returns everything that the page shows: the state, the history, the decision note, each move's preview, and the link.
-    ///
-    /// # Errors
-    /// As [`LifecycleLab::view`].
-    pub fn screen(&self, options: &str, with_previews: bool) -> Result<JsValue, Error> {
-        to_js(&self.0.screen(options, with_previews))
-    }
-
     /// Previews an action: returns what [`LifecycleLab::act`] would, without changing the session.
     ///
     /// # Errors
@@ -88,15 +63,6 @@ impl LifecycleLab {
     pub fn what_if(&self, action: JsValue) -> Result<JsValue, Error> {
         let action = arguments::action(&action)?;
         to_js(&self.0.lab().step_view(&self.0.what_if(&action)))
-    }
-
-    /// Runs the example failure at index `letter` with only the first `standing` gates on; null if there is no such example.
-    /// With `is_mended`, the consumer is fixed before the redrive, if that helps in this example.
-    ///
-    /// # Errors
-    /// Throws when `letter` or `standing` is not a non-negative integer.
-    pub fn story(letter: JsValue, standing: JsValue, is_mended: bool) -> Result<JsValue, Error> {
-        to_js(&lifecycle::story(arguments::number(&letter)?, arguments::number(&standing)?, is_mended))
     }
 
     /// Returns every state in the session's history.

@@ -34,7 +34,7 @@ pub fn operation_id(refused: OperationIdTooLong) -> Error {
     error(refused.code(), &[("limit", number(MAX_OPERATION_ID_BYTES))])
 }
 
-/// The error for an invalid side effect name. It uses `bad_argument`, because the released error codes are a closed set.
+/// The error for an invalid side effect name. Its code is `bad_argument`, and `detail` has the limit.
 pub fn side_effect() -> Error {
     error("bad_argument", &[("reason", "side_effect".into()), ("limit", number(MAX_SIDE_EFFECT_CHARS))])
 }
@@ -58,7 +58,6 @@ pub fn command(failed: CommandError) -> Error {
     match failed {
         CommandError::HistoryFull => history_full(HistoryFull),
         CommandError::Link(fault) => link(fault),
-        _ => bad_argument("the command failed"),
     }
 }
 
@@ -74,7 +73,7 @@ pub fn body(refused: BodyError) -> Error {
     error(refused.fault.code(), &detail)
 }
 
-/// The error for an invalid custom exercise. The released error codes are a closed set, so the problem goes in `detail`.
+/// The error for an invalid custom exercise. Its code is `bad_argument`, as `verifyCodes` reports it, and `detail` has the problem.
 pub fn exercise(problem: &str, field: &str, detail: &str) -> Error {
     error("bad_argument", &[("problem", problem.into()), ("field", field.into()), ("detail", detail.into())])
 }

@@ -83,11 +83,10 @@ mod lab;
 mod link_codec;
 mod prospect;
 
-// Views for the UI, the operator's commands, the model checker and the example failures.
+// Views for the UI, the operator's commands and the model checker.
 mod screen;
 pub mod operator;
 mod check;
-mod story;
 
 pub use action::{Action, Fixture, Move};
 pub use answer::{Answer, Refusal};
@@ -113,14 +112,8 @@ pub use request::{Approval, RedriveRequest, Remediation};
 pub use rules::{Rules, Variant, VariantSet};
 pub use schema::{BodySchema, MAX_SCHEMAS, SchemaSet};
 pub use screen::{
-    ActedView, ActionView, BodyView, BranchView, CompareView, GateRow, HoldView, LeftView, MomentView,
-    MoveView, NoteView, PolicyView, PreviewView, ProspectView, ReceiveView, RecordView, RequestView,
-    ScreenView, SessionViews, StepView, View,
+    ActionView, BodyView, BranchView, CompareView, GateRow, HoldView, LeftView, MomentView, MoveView,
+    NoteView, PolicyView, ProspectView, ReceiveView, RecordView, RequestView, SessionViews, StepView, View,
 };
 pub use state::{Hold, State, StateName};
-pub use story::{LetterPlace, LetterView, StoryView, Try, story};
 pub use world::{Trial, TrialRow, World};
-
-// Former names of the types above, kept for compatibility.
-pub use check::Finding as Shown;
-pub use event::EventKind as Happening;

@@ -2,7 +2,6 @@
 import type { Move, PolicyView, StateName } from './types/lifecycle.ts';
 
 export type * from './types/lifecycle.ts';
-export type { BodySchema as Schema, EventKind as Happening, LeftView as Left, PolicyView as Policy } from './types/lifecycle.ts';
 export type { MomentPlace } from './types/machine.ts';
 
 /** What a page can ask of the core; texts that a person typed cross as UTF-8 bytes. */

@@ -8,13 +8,13 @@ use std::collections::BinaryHeap;
 /// One top-level field of a body, in canonical JSON.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub(super) struct BodyField {
+pub struct BodyField {
     /// The key, with its quotes.
-    name: String,
+    pub name: String,
     /// The value.
-    value: String,
+    pub value: String,
     /// Whether the original body lacks this field, or has another value for it.
-    is_changed: bool,
+    pub is_changed: bool,
 }
 
 pub(super) fn of(body: &Body, record: &Record) -> Vec<BodyField> {

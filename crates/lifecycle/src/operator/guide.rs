@@ -16,7 +16,6 @@ use serde::Serialize;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum InputKind {
     /// The message's state, which results from the earlier steps.
     State,
@@ -43,7 +42,6 @@ impl InputKind {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Advice {
     /// Receive the message.
     Receive,
@@ -76,7 +74,6 @@ pub enum Advice {
 /// The guide's recommendation. It is derived from the current state, so it stays correct after an undo or a detour.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Guide {
     /// The recommended next step. [`Command::FollowGuide`] performs it.
     pub advice: Advice,

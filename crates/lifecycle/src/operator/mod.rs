@@ -13,9 +13,11 @@ mod progress;
 mod screen;
 mod trail;
 
+pub use fields::BodyField;
 pub use guide::{Advice, Guide, InputKind};
 pub use progress::{Challenge, Task};
 pub use screen::{Forecast, LabScreen, LiveGate, Transition};
+pub use trail::AcceptedAttempt;
 
 use crate::action::{Action, Fixture};
 use crate::lab::{Lifecycle, Session};
@@ -36,7 +38,6 @@ const OPTIONS_VERSION: u32 = 3;
 
 /// An operator command. A command that does not apply in the current state changes nothing.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Command {
     /// Returns the current screen without changing anything.
     Show,
@@ -62,7 +63,6 @@ pub enum Command {
 
 /// Why a command failed. The run is unchanged.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum CommandError {
     /// The history is full.
     HistoryFull,
@@ -91,7 +91,6 @@ impl From<HistoryFull> for CommandError {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum SideEffect {
     /// No earlier attempt took effect.
     None,

@@ -19,7 +19,6 @@ use serde::Serialize;
 /// The main lab after a command.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "each enables one control")]
 pub struct LabScreen {
     /// The message, with the gates as they were last evaluated.
@@ -40,8 +39,7 @@ pub struct LabScreen {
     pub effect: SideEffect,
     /// How many times the side effect has happened; null if unknown.
     pub charged: Option<u32>,
-    /// The author's name for the side effect, such as "Email sent"; null if there is none. Optional in TypeScript.
-    #[cfg_attr(feature = "types", ts(optional = nullable))]
+    /// The author's name for the side effect, such as "Email sent"; null if there is none.
     pub side_effect: Option<String>,
     /// Whether the operator can hold the message, which requires it to be QUARANTINED.
     pub can_hold: bool,
@@ -61,8 +59,7 @@ pub struct LabScreen {
     pub note: Option<NoteView>,
     /// What was known about the side effect at the time of that decision.
     pub note_effect: SideEffect,
-    /// What to do next. Always present, but optional in TypeScript so that older code that constructs a screen still compiles.
-    #[cfg_attr(feature = "types", ts(as = "Option<Guide>", optional))]
+    /// What to do next.
     pub guide: Guide,
     /// The phase of the course's example.
     pub task: Task,
@@ -70,24 +67,19 @@ pub struct LabScreen {
     pub solved: Option<Challenge>,
     /// The link to this step; null when it would be too long.
     pub link: Option<String>,
-    /// The stored body's top-level fields. Always present, but optional in TypeScript, like `guide`.
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<BodyField>>", optional))]
-    fields: Vec<BodyField>,
+    /// The stored body's top-level fields.
+    pub fields: Vec<BodyField>,
     /// Those of the candidate body; null if none is offered.
-    #[cfg_attr(feature = "types", ts(optional = nullable))]
-    candidate_fields: Option<Vec<BodyField>>,
+    pub candidate_fields: Option<Vec<BodyField>>,
     /// The latest refusal, unless a later move has passed its gates. Unlike `path`, it can lead from HELD to HELD.
-    #[cfg_attr(feature = "types", ts(optional = nullable))]
-    refusal: Option<Transition>,
-    /// Each attempt that ran the side effect, in order. Always present, but optional in TypeScript, like `guide`.
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<AcceptedAttempt>>", optional))]
-    accepted: Vec<AcceptedAttempt>,
+    pub refusal: Option<Transition>,
+    /// Each attempt that ran the side effect, in order.
+    pub accepted: Vec<AcceptedAttempt>,
 }
 
 /// An arrow of the state diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Transition {
     /// The state before.
     pub from: StateName,
@@ -102,7 +94,6 @@ pub struct Transition {
 /// A gate with its current input.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct LiveGate {
     /// The gate.
     pub gate: Gate,
@@ -112,15 +103,13 @@ pub struct LiveGate {
     pub passes: bool,
     /// Whether the rules skip this gate.
     pub is_off: bool,
-    /// What an operator can do about the input. Always present, but optional in TypeScript, like [`LabScreen::guide`].
-    #[cfg_attr(feature = "types", ts(as = "Option<InputKind>", optional))]
+    /// What an operator can do about the input.
     pub kind: InputKind,
 }
 
 /// The predicted result of a move.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Forecast {
     /// The move.
     pub name: Move,

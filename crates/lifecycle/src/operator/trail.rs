@@ -12,11 +12,11 @@ use serde::Serialize;
 /// An attempt that the consumer accepted, so that the side effect ran.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub(super) struct AcceptedAttempt {
+pub struct AcceptedAttempt {
     /// `receive` for an ordinary delivery, and `consume` after a redrive.
-    at: Checkpoint,
+    pub at: Checkpoint,
     /// The final gates whose input failed at that time, but which nothing checked.
-    unchecked: Vec<Gate>,
+    pub unchecked: Vec<Gate>,
 }
 
 #[derive(Default)]

@@ -7,9 +7,7 @@ mod session;
 
 pub use action::ActionView;
 pub use note::{NoteView, ReceiveView};
-pub use session::{
-    ActedView, BranchView, CompareView, MomentView, PreviewView, ProspectView, ScreenView, SessionViews,
-};
+pub use session::{BranchView, CompareView, MomentView, ProspectView, SessionViews};
 pub use view::{
     BodyView, GateRow, HoldView, LeftView, MoveView, PolicyView, RecordView, RequestView, StepView, View,
 };

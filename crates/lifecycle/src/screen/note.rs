@@ -13,7 +13,6 @@ use crate::request::{Approval, Remediation};
 use crate::schema::{BodySchema, SchemaSet};
 use crate::screen::view::{HoldView, LeftView, PolicyView, hold_view};
 use crate::state::{State, StateName};
-use crate::story::Try;
 use crate::world::World;
 use canonical::BodyHash;
 use machine::{Machine as _, MomentId};
@@ -176,21 +175,6 @@ fn receives(session: &Session) -> Receives {
         }
     }
     receives
-}
-
-/// Returns the result of each attempt on the current path. If the side effect is unknown, the last attempt is `Unanswered`.
-pub(crate) fn tries(session: &Session) -> Vec<Try> {
-    let how = |receive: &ReceiveView| match receive.handler {
-        Handler::Accepted => Try::Worked,
-        Handler::Rejected => Try::Failed,
-    };
-    let mut tries: Vec<_> = receives(session).all.iter().map(how).collect();
-    if let Some(last) =
-        tries.last_mut().filter(|_| session.state().record.outside_effect == OutsideEffect::Unknown)
-    {
-        *last = Try::Unanswered;
-    }
-    tries
 }
 
 /// Returns the refusing gate's reason code, then those of the other failing gates at the same checkpoint. If no gate refused,

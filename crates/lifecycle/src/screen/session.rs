@@ -2,14 +2,12 @@
 
 use crate::action::{Action, Move};
 use crate::answer::Answer;
-use crate::event::Event;
 use crate::lab::Session;
 use crate::prospect::Prospect;
 use crate::screen::action::ActionView;
 use crate::screen::note::{self, NoteView};
-use crate::screen::view::{HoldView, StepView, View, hold_view};
+use crate::screen::view::{HoldView, View, hold_view};
 use crate::state::StateName;
-use crate::story::Try;
 use machine::{MomentId, MomentPlace};
 use serde::{Serialize, Serializer};
 
@@ -71,54 +69,8 @@ pub struct ProspectView {
     pub turns: Option<Vec<ActionView>>,
 }
 
-/// Everything that the UI shows at the current step.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct ScreenView {
-    /// The view of the lab's state.
-    pub view: View,
-    /// The result of each attempt, in order.
-    pub tries: Vec<Try>,
-    /// The number of attempts that took effect; null if unknown.
-    pub charged: Option<u32>,
-    /// Every step of the history; see [`SessionViews::timeline`].
-    pub moments: Vec<MomentView>,
-    /// The decision note; see [`SessionViews::note`].
-    pub note: Option<NoteView>,
-    /// What each move would do. Empty unless previews were requested.
-    pub previews: Vec<PreviewView>,
-    /// The link to this step; null if it would be too long.
-    pub link: Option<String>,
-}
-
-/// An action's outcome, with everything that the UI shows next.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct ActedView {
-    /// The action's outcome.
-    pub answer: Answer,
-    /// The events emitted, in order.
-    pub events: Vec<Event>,
-    /// The screen after the action.
-    pub screen: ScreenView,
-}
-
-/// A preview of what a move would do.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct PreviewView {
-    /// The move.
-    #[serde(rename = "move")]
-    pub of: Move,
-    /// The result that the move would have.
-    pub step: StepView,
-}
-
 /// Builds the UI's views of a [`Session`].
 pub trait SessionViews {
-    /// Returns everything that the UI shows at the current step. The page's `options` are included in the link.
-    fn screen(&self, options: &str, with_previews: bool) -> ScreenView;
-
     /// Lists every step of the history, in creation order.
     fn timeline(&self) -> Vec<MomentView>;
 
@@ -135,22 +87,6 @@ pub trait SessionViews {
 }
 
 impl SessionViews for Session {
-    fn screen(&self, options: &str, with_previews: bool) -> ScreenView {
-        let preview = |of: Move| PreviewView { of, step: self.lab().step_view(&self.what_if(&of.action())) };
-        let tries = note::tries(self);
-        let is_known = !tries.contains(&Try::Unanswered);
-        let worked = tries.iter().filter(|how| **how == Try::Worked).count();
-        ScreenView {
-            view: self.lab().view(self.state()),
-            tries,
-            charged: is_known.then(|| u32::try_from(worked).unwrap_or(u32::MAX)),
-            moments: self.timeline(),
-            note: self.note(),
-            previews: if with_previews { Move::ALL.map(preview).into() } else { Vec::new() },
-            link: self.link(options).ok(),
-        }
-    }
-
     fn timeline(&self) -> Vec<MomentView> {
         let history = self.history();
         history

@@ -1,50 +1,11 @@
-//! The cases of the main lab and of `lifecycle::story`: each failure happens without its gate, and not with it.
+//! The cases of the main lab: each failure happens without its gate, and not with it.
 
 use lifecycle::operator::{Command, LabScreen, Operator};
-use lifecycle::{
-    Action, Body, Checkpoint, Fixture, LetterPlace, Lifecycle, Session, StateName, Try, Verdict, story,
-};
+use lifecycle::{Action, Body, Checkpoint, Fixture, Lifecycle, Session, StateName, Verdict};
 use serde_json::Value;
 
-/// For each example, the number of charges before the redrive, and after a redrive without the gate. `None` means unknown.
-const CHARGED: [(Option<u32>, Option<u32>); 9] = [
-    (Some(0), Some(2)),
-    (Some(0), Some(1)),
-    (Some(0), Some(0)),
-    (None, Some(2)),
-    (Some(0), Some(1)),
-    (Some(0), Some(1)),
-    (Some(0), Some(1)),
-    (Some(1), Some(2)),
-    (Some(0), Some(1)),
-];
-
-#[test]
-fn each_gate_of_the_story_stops_the_accident_that_happens_without_it() {
-    for (gate, charged) in (0..).zip(CHARGED) {
-        let without = story(gate, gate, false).unwrap();
-        assert_eq!((without.rest.charged, without.end.charged), charged, "example {gate}");
-        assert_eq!(without.stopped_at, None, "example {gate}");
-        let with = story(gate, gate + 1, false).unwrap();
-        assert_eq!(with.stopped_at, Some(gate), "example {gate}");
-        assert_eq!((with.end.place, with.end.charged), (LetterPlace::Held, charged.0), "example {gate}");
-    }
-    assert_eq!(story(9, 9, false), None);
-}
-
-#[test]
-fn a_fixed_consumer_processes_the_message_and_charges_once() {
-    let fixed = story(2, 3, true).unwrap();
-    assert_eq!((fixed.stopped_at, fixed.end.charged), (None, Some(1)));
-    assert_eq!(fixed.end.tries, [Try::Failed, Try::Failed, Try::Failed, Try::Worked]);
-}
-
-#[test]
-fn a_duplicate_charge_reveals_that_the_unanswered_attempt_succeeded() {
-    let example = story(3, 3, false).unwrap();
-    assert_eq!(example.rest.tries, [Try::Failed, Try::Failed, Try::Unanswered]);
-    assert_eq!(example.end.tries, [Try::Failed, Try::Failed, Try::Worked, Try::Worked]);
-}
+/// For each numbered case, the number of charges after a redrive without its gate.
+const CHARGED: [u32; 9] = [2, 1, 0, 2, 1, 1, 1, 2, 1];
 
 fn lab_cases() -> Vec<Value> {
     serde_json::from_str(include_str!("../../../../web/src/labs/lifecycle/cases/cases.json")).unwrap()
@@ -58,7 +19,7 @@ fn open(case: &Value, step: &str) -> LabScreen {
 #[test]
 fn each_numbered_case_fails_only_its_own_gate() {
     let cases = lab_cases();
-    for (index, (_, charged)) in CHARGED.into_iter().enumerate() {
+    for (index, charged) in CHARGED.into_iter().enumerate() {
         let anchor = format!("story{}", index + 1);
         let case = cases.iter().find(|case| case["anchor"] == anchor).unwrap();
         assert_eq!(case["correct"], "hold");
@@ -68,7 +29,7 @@ fn each_numbered_case_fails_only_its_own_gate() {
         assert_eq!(failing, gate.as_slice(), "{anchor}");
 
         let without = open(case, "redrive");
-        assert_eq!(without.charged, charged, "{anchor}");
+        assert_eq!(without.charged, Some(charged), "{anchor}");
         assert!(without.path.iter().all(|it| it.refused_by.is_none()), "{anchor}");
 
         let with = open(case, "gated");
@@ -79,7 +40,7 @@ fn each_numbered_case_fails_only_its_own_gate() {
             None => assert_eq!(refusal.at, Checkpoint::Consume),
         }
         // A hold avoids the charge that the redrive adds.
-        assert_eq!(open(case, "hold").charged, charged.map(|count| count.saturating_sub(1)), "{anchor}");
+        assert_eq!(open(case, "hold").charged, Some(charged.saturating_sub(1)), "{anchor}");
     }
 }
 

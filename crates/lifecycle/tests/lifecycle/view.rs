@@ -305,23 +305,3 @@ fn a_gate_shows_whether_it_would_pass_before_the_redrive() {
     assert_eq!(approval(&view_after([Action::ReceiveCycle])), (json!("not_reached"), json!(false)));
     assert_eq!(approval(&view_after(ready_to_redrive())), (json!("not_reached"), json!(true)));
 }
-
-#[test]
-fn charges_are_counted_only_if_every_attempt_has_a_known_result() {
-    let screen_after = |actions: Vec<Action>| {
-        let mut session = Session::new(Lifecycle::course());
-        for action in actions {
-            session.act(&action).unwrap();
-        }
-        let screen = serde_json::to_value(session.screen("", false)).unwrap();
-        (screen["tries"].clone(), screen["charged"].clone())
-    };
-    let unknown = set(Fixture::OutsideEffect(OutsideEffect::Unknown));
-    assert_eq!(screen_after(vec![Action::ReceiveCycle]), (json!(["failed", "failed", "failed"]), json!(0)));
-    assert_eq!(
-        screen_after(vec![Action::ReceiveCycle, unknown]),
-        (json!(["failed", "failed", "unanswered"]), json!(null))
-    );
-    let done = ready_to_redrive().into_iter().chain([Action::Redrive, Action::Consume]).collect();
-    assert_eq!(screen_after(done), (json!(["failed", "failed", "failed", "worked"]), json!(1)));
-}

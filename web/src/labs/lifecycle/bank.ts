@@ -77,7 +77,7 @@ export type Exchange = 'none' | 'unreadable' | 'readable' | 'timeout' | 'lookup'
 const canRead = ({ view }: LabScreen): boolean => view.final_gates.some(({ gate, passes_now }) => gate === 'schema' && passes_now);
 
 export function exchangeOf(screen: LabScreen, coins: Coin[]): Exchange {
-  if (screen.accepted?.length && (screen.task === 'done' || screen.effect !== 'none')) return coins.length > 1 ? 'repeated' : 'accepted';
+  if (screen.accepted.length && (screen.task === 'done' || screen.effect !== 'none')) return coins.length > 1 ? 'repeated' : 'accepted';
   if (screen.effect !== 'none') return screen.effect === 'unknown' ? 'timeout' : 'lookup';
   if (!screen.path.some(reachesConsumer)) return 'none';
   return canRead(screen) ? 'readable' : 'unreadable';

@@ -81,7 +81,7 @@ function decidingGate(context: LabContext, step: CaseStep | undefined): Gate | u
   if (step?.unchecked && step.gate) return redriveGateOf(step.gate);
   const { refused_by } = screen.refusal ?? {};
   if (refused_by) return redriveGateOf(refused_by);
-  const blocking = step?.why ? screen.guide?.blocked_by : undefined;
+  const blocking = step?.why ? screen.guide.blocked_by : undefined;
   const gate = hasVerdicts(context, step) ? (step?.gate ?? blocking ?? screen.forecasts[0]?.transition.refused_by) : undefined;
   return gate ? redriveGateOf(gate) : undefined;
 }

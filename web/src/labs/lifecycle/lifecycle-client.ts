@@ -3,7 +3,6 @@ import initWindow, { LifecycleLab } from 'bindings/lifecycle.js';
 import source from 'core:lifecycle';
 import { compile } from '../../core/core.ts';
 import type {
-  ActedView,
   Action,
   CompareView,
   LabScreen,
@@ -11,15 +10,10 @@ import type {
   Move,
   NoteView,
   ProspectView,
-  ScreenView,
   Start,
   StepView,
-  StoryView,
   View,
 } from '../../core/view.ts';
-
-/** A step, with all that the screen shows next. */
-export type Acted = StepView & { screen: ScreenView };
 
 /** One thing that the operator does in the main lab. */
 export type LabCommand = 'show' | 'hold' | 'effect_happened' | 'rewind' | 'follow_guide' | 'undo' | 'redo' | { act: Action } | { jump: number } | { open: string };
@@ -50,21 +44,6 @@ export class LifecycleEngine {
   /** Throws {@link Refused} when the core refuses the argument. */
   act(action: Action): StepView {
     return this.#lab.act(action) as StepView;
-  }
-
-  /** The same, with all that the screen shows next; `options` are the page's in its link. */
-  actAndShow(action: Action, options: string, withPreviews: boolean): Acted {
-    const { answer, events, screen } = this.#lab.actAndShow(action, options, withPreviews) as ActedView;
-    return { answer, events, view: screen.view, screen };
-  }
-
-  screen(options: string, withPreviews: boolean): ScreenView {
-    return this.#lab.screen(options, withPreviews) as ScreenView;
-  }
-
-  /** A letter of the story, and where a redrive leads while so many gates stand. */
-  story(letter: number, standing: number, isMended: boolean): StoryView {
-    return LifecycleLab.story(letter, standing, isMended) as StoryView;
   }
 
   /** What an action would do, on a copy. */

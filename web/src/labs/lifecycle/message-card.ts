@@ -74,7 +74,7 @@ function bodyOf(all: BodyField[], isMarked: (field: BodyField) => boolean, isAge
 
 /** `hasMarks` is false while a mark would give an answer away. */
 export function messageCard(screen: LabScreen, { run, words }: LabContext, hasMarks: boolean): TemplateResult {
-  const { view, gates, path, fields = [], candidate_fields: candidate } = screen;
+  const { view, gates, path, fields, candidate_fields: candidate } = screen;
   const { operation_id, operation_id_same, body } = view.record;
   const { isAgent } = run.options;
   const isUnreadable = gates.some(

@@ -25,9 +25,9 @@ export const deliverAction = (context: LabContext): LabAction =>
 
 /** Only a refusal that work or a finding can resolve offers another attempt. */
 export function afterRefusal({ screen: { guide }, run, words, openPanel }: LabContext): LabAction[] {
-  if (guide?.advice === 'rewind') return [{ name: 'rewind', label: words.rewind, run: run.rewind }];
+  if (guide.advice === 'rewind') return [{ name: 'rewind', label: words.rewind, run: run.rewind }];
   const note = { name: 'note', label: words.writeNote, run: () => openPanel('note') };
-  return guide?.advice === 'different_case' ? [note, { name: 'rewind', label: words.exploreCase, run: run.rewind }] : [note];
+  return guide.advice === 'different_case' ? [note, { name: 'rewind', label: words.exploreCase, run: run.rewind }] : [note];
 }
 
 export function moveButtons(context: LabContext, primary: Move | 'hold' | undefined): LabAction[] {

@@ -36,13 +36,13 @@ export function describeForecast({ name, answer, transition: { refused_by } }: F
 
 /** What a changed input means after a refusal. Only work or a finding leads to another attempt. */
 function sinceRefusal({ guide }: LabScreen, words: LabWords): string {
-  if (guide?.advice === 'rewind') return words.stillHeld;
-  return guide?.advice === 'different_case' ? words.differentCase : '';
+  if (guide.advice === 'rewind') return words.stillHeld;
+  return guide.advice === 'different_case' ? words.differentCase : '';
 }
 
 /** Names a side effect that ran twice, or may have; empty otherwise. */
 function duplicate({ charged, effect, accepted }: LabScreen, words: LabWords): string {
-  const last = accepted?.at(-1);
+  const last = accepted.at(-1);
   if (charged === 1 || !last) return '';
   const { possible, certain, atReceive, foundLater } = words.duplicate;
   const what = charged === null ? possible : certain;
@@ -53,7 +53,7 @@ function duplicate({ charged, effect, accepted }: LabScreen, words: LabWords): s
 /** Says that the message was processed after it had expired; empty otherwise. */
 function expiry(screen: LabScreen, { expired }: LabWords): string {
   if (screen.task !== 'done' || !marksOf(screen).unchecked.includes('age')) return '';
-  return screen.accepted?.at(-1)?.at === 'receive' ? `${expired.processed} ${expired.atReceive}` : expired.processed;
+  return screen.accepted.at(-1)?.at === 'receive' ? `${expired.processed} ${expired.atReceive}` : expired.processed;
 }
 
 /** The gate that refused before gate 1 did, if it asked for work: an approval or a fix. The other gates refuse because of facts. */
@@ -85,7 +85,7 @@ function describeRefusal(hold: HoldView, screen: LabScreen, text: Text, words: L
 
 function describeChange(action: Action, screen: LabScreen, next: string, text: Text, words: LabWords): string {
   const isEffect = typeof action === 'object' && 'effect_unknown' in action;
-  const isFinding = isEffect && screen.guide?.advice !== 'different_case';
+  const isFinding = isEffect && screen.guide.advice !== 'different_case';
   const change = isFinding ? words.effectAdvice[screen.effect] : text.answer.turned(text.timeline.done(action));
   if (isEffect && duplicate(screen, words)) return duplicate(screen, words);
   if (screen.can_rewind) return `${change} ${sinceRefusal(screen, words)}`;

@@ -1,5 +1,5 @@
 // The words of what is loaded once the picture stands, in English.
-import type { Left } from '../../core/view.ts';
+import type { LeftView } from '../../core/view.ts';
 import { counted } from './counted.ts';
 
 const schemaSet = (schemas: number[]) => `{${schemas.join(', ')}}`;
@@ -63,7 +63,7 @@ export const words = {
     fixed: (fixed: boolean, supported: string, covered: boolean) =>
       `${fixed ? 'marked as fixed' : 'not marked as fixed'}; the consumer now supports ${supported}, which ${covered ? 'covers' : 'does NOT cover'} this body`,
     left: 'Budget left',
-    lefts: ({ receives, redrives, ticks }: Left) => `${counted(receives, 'receive')} in this cycle, ${counted(redrives, 'redrive')}, ${counted(ticks, 'tick')} to live`,
+    lefts: ({ receives, redrives, ticks }: LeftView) => `${counted(receives, 'receive')} in this cycle, ${counted(redrives, 'redrive')}, ${counted(ticks, 'tick')} to live`,
     find: 'Missing evidence',
     nothing: 'None: every gate passes.',
     link: 'Link',

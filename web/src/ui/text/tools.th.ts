@@ -1,5 +1,5 @@
 // The words of what is loaded once the picture stands, in Thai.
-import type { Left } from '../../core/view.ts';
+import type { LeftView } from '../../core/view.ts';
 import type { ToolsWords } from './tools.ts';
 
 const schemaSet = (schemas: number[]) => `{${schemas.join(', ')}}`;
@@ -63,7 +63,7 @@ export const words: ToolsWords = {
     fixed: (fixed: boolean, supported: string, covered: boolean) =>
       `${fixed ? 'แจ้งว่าแก้แล้ว' : 'ยังไม่ได้แจ้งว่าแก้'} ตอนนี้ consumer รองรับ ${supported} ซึ่ง${covered ? 'ครอบคลุม' : 'ยังไม่ครอบคลุม'} body นี้`,
     left: 'โควตาที่เหลือ',
-    lefts: ({ receives, redrives, ticks }: Left) => `รับในรอบนี้ได้อีก ${receives} ครั้ง redrive ได้อีก ${redrives} ครั้ง เหลืออายุ ${ticks} tick`,
+    lefts: ({ receives, redrives, ticks }: LeftView) => `รับในรอบนี้ได้อีก ${receives} ครั้ง redrive ได้อีก ${redrives} ครั้ง เหลืออายุ ${ticks} tick`,
     find: 'หลักฐานที่ยังขาด',
     nothing: 'ไม่มี ผ่านทุก gate',
     link: 'ลิงก์',

@@ -74,7 +74,7 @@ export class FirstDecision {
       run.announce(run.last, played);
     } else {
       // The fix is two steps of the run: deploying it, and marking the cause as fixed.
-      for (const work of ['deploy', 'confirm_fix']) if (run.screen?.guide?.advice === work) run.followGuide();
+      for (const work of ['deploy', 'confirm_fix']) if (run.screen?.guide.advice === work) run.followGuide();
     }
     this.#latest = { option, copy: played?.screen, isRewound, count: run.count };
   };
@@ -88,13 +88,13 @@ export class FirstDecision {
     if (!context.showsNext) return advised;
     if (option === decision.right) {
       const { verdict, words } = first.right;
-      const needsApproval = context.screen.guide?.advice === 'approve';
+      const needsApproval = context.screen.guide.advice === 'approve';
       const lines = [isRewound && first.rewound, needsApproval && words].filter(Boolean);
       const result = { code: codeOf(context.screen.view.record), verdict, words: lines.join('\n'), tone: 'good' } as const;
       return { ...advised, ...(needsApproval && { task: [] }), why: '', result, hasTermsInResult: true };
     }
     if (!isUndecided(context)) return advised;
-    if (context.screen.guide?.advice !== 'deploy') return { ...advised, hidesTakeaway: true };
+    if (context.screen.guide.advice !== 'deploy') return { ...advised, hidesTakeaway: true };
     const buttons = Object.entries(first.options).map(([id, label]) => ({
       id,
       label,

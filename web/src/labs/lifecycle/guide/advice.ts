@@ -16,14 +16,14 @@ function reasonOf({ guide, effect }: LabScreen, { reasons }: GuideWords): string
     ...reasons.gates,
     known_effect: effect === 'unknown' ? reasons.unknown : reasons.happened,
   };
-  return (guide?.blocked_by && byGate[guide.blocked_by]) ?? '';
+  return (guide.blocked_by && byGate[guide.blocked_by]) ?? '';
 }
 
 /** Offers to add the field that keeps an author's own message in the DLQ. */
 export function missingSchemaStep(context: PanelContext): CaseStep | undefined {
   const { screen, run, hasCases, showsNext, form, guideWords } = context;
   const { schema, same_as_original } = screen.view.record.body;
-  const isMissing = isCustom(run.home) && schema === null && same_as_original && screen.guide?.blocked_by === 'remediation';
+  const isMissing = isCustom(run.home) && schema === null && same_as_original && screen.guide.blocked_by === 'remediation';
   if (!isMissing || !hasCases || !showsNext || screen.view.altered) return undefined;
   return {
     task: guideWords.steps.noSchema,
@@ -36,7 +36,7 @@ export function missingSchemaStep(context: PanelContext): CaseStep | undefined {
 function stepOf(context: PanelContext): { task: readonly string[]; hasTerms?: boolean; gate?: Gate; forward?: LabAction | undefined } {
   const { screen, run, words, guideWords, panel } = context;
   const { steps, blocked, actions } = guideWords;
-  const { advice = 'receive', blocked_by } = screen.guide ?? {};
+  const { advice, blocked_by } = screen.guide;
   const work = (task: readonly string[], label: string, gate: Gate) => ({
     task,
     gate,
@@ -88,7 +88,7 @@ function stepOf(context: PanelContext): { task: readonly string[]; hasTerms?: bo
 /** The diagram marks the first gate that would refuse. If the task is about another, this says why. */
 function whyThisGate(advised: Gate | undefined, { screen, guideWords: { order } }: PanelContext): string {
   const first = screen.forecasts[0]?.transition.refused_by;
-  if (!first || first === (advised ?? screen.guide?.blocked_by ?? first)) return '';
+  if (!first || first === (advised ?? screen.guide.blocked_by ?? first)) return '';
   return advised ? order.fixFirst : order.factFirst(gateNumber[first]);
 }
 
@@ -119,7 +119,7 @@ export function advisedStep(context: PanelContext, onward: () => LabAction): Cas
     return { forward: move ? moveAction(move, context) : forward };
   }
   // A hold that nothing forces leaves the next action open.
-  if (screen.is_holding && !screen.guide?.blocked_by) return { task: guideWords.steps.holding, gate, forward };
+  if (screen.is_holding && !screen.guide.blocked_by) return { task: guideWords.steps.holding, gate, forward };
   if (!followsCase(context)) return { task: form.shareTask(context) ?? task, hasTerms, gate, why: whyThisGate(gate, context), forward };
   if (screen.task !== 'done') return { task, hasTerms, gate, forward, isStory: true, hidesTakeaway: screen.task === 'receive' };
   const [verdict = '', words = ''] = task;

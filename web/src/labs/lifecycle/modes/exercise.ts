@@ -16,7 +16,7 @@ export const reachesGates = (allowed: readonly LabControl[] | undefined): boolea
 function actions(context: LabContext): LabAction[] {
   const { screen, run, words, allows } = context;
   // Trying again is offered only where work is missing; otherwise the learner takes back a decision.
-  const label = screen.guide?.advice === 'rewind' ? words.rewind : words.goBack;
+  const label = screen.guide.advice === 'rewind' ? words.rewind : words.goBack;
   if (screen.can_rewind) return [{ name: 'rewind', label, run: run.rewind }];
   // Redrive is not highlighted where it is the learner's choice.
   return moveButtons(context, screen.can_hold && allows('hold') ? undefined : firstMove(context));

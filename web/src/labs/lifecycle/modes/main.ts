@@ -18,7 +18,7 @@ export function firstStep(context: LabContext): CaseStep {
   const { screen, text, words, showsNext, reset } = context;
   const move = firstMove(context);
   const isAdvised = showsNext && !screen.view.altered;
-  if (isAdvised && screen.guide?.advice === 'receive')
+  if (isAdvised && screen.guide.advice === 'receive')
     return { task: words.guide.start, forward: deliverAction(context), isStory: context.isOpening };
   return {
     task: isAdvised ? [] : undefined,

@@ -39,7 +39,7 @@ export function outlookOf({ view, task, guide }: LabScreen, { outlook, fixes }: 
     const other = schema === '2' ? '1' : '2';
     return { sentence: outlook.succeeds(schema ?? ''), fix: { label: fixes.consumer(other), field: 'supported', value: () => other } };
   }
-  switch (guide?.blocked_by) {
+  switch (guide.blocked_by) {
     case 'remediation':
       return {
         sentence: `${schema === null ? outlook.noSchema : outlook.badSchema} ${outlook.neverFixed}`,

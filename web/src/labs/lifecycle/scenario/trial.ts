@@ -18,7 +18,7 @@ export function trial<Result>(start: Start | undefined, use: (engine: LifecycleE
 export function prepareRedrive(engine: LifecycleEngine, options = ''): LabScreen {
   let screen = engine.run({ act: 'receive_cycle' }, options);
   for (const work of ['deploy', 'confirm_fix', 'approve']) {
-    if (screen.guide?.advice === work) screen = engine.run('follow_guide', options);
+    if (screen.guide.advice === work) screen = engine.run('follow_guide', options);
   }
   return screen;
 }
@@ -29,5 +29,5 @@ export function stepsToRedrive(home: string): string | undefined {
     engine.open(home);
     return prepareRedrive(engine);
   });
-  return guide?.advice === 'redrive' && link ? fieldOf(link, 'steps') : undefined;
+  return guide.advice === 'redrive' && link ? fieldOf(link, 'steps') : undefined;
 }
