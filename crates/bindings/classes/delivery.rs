@@ -1,67 +1,21 @@
 //! The JavaScript class of the crash lab: a session and the matrix.
 
 use bindings::{error, stepped_lab, to_js};
-use delivery::internal::{TraceEntry, trace};
 use delivery::{
-    Answer, Delivery, ScreenView, Session, Views as _, accident, agent_strategies, cells, crash_before,
-    finish, matrix_strategies, overlap, overlap_runs, play, strategies, strategy_text,
+    Delivery, Session, Views as _, accident, agent_strategies, cells, crash_before, finish,
+    matrix_strategies, overlap, overlap_runs, play, strategies, strategy_text,
 };
 use js_sys::Error;
 use machine::Linked as _;
-use serde::Serialize;
-use std::ops::{Deref, DerefMut};
 use wasm_bindgen::prelude::*;
-
-/// A session whose screens can have its trace, so that one call returns all that the page draws.
-struct PageSession {
-    session: Session,
-    is_traced: bool,
-}
-
-#[derive(Serialize)]
-struct PageScreen {
-    #[serde(flatten)]
-    screen: ScreenView,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    trace: Option<Vec<TraceEntry>>,
-}
-
-impl PageSession {
-    fn new(lab: Delivery) -> Self {
-        Self { session: Session::new(lab), is_traced: false }
-    }
-
-    fn screen(&self, answer: Option<Answer>) -> PageScreen {
-        PageScreen { screen: self.session.screen(answer), trace: self.is_traced.then(|| trace(self)) }
-    }
-}
-
-impl Deref for PageSession {
-    type Target = Session;
-
-    fn deref(&self) -> &Session {
-        &self.session
-    }
-}
-
-impl DerefMut for PageSession {
-    fn deref_mut(&mut self) -> &mut Session {
-        &mut self.session
-    }
-}
 
 stepped_lab! {
     /// A session of the crash lab.
-    DeliveryLab, Delivery, PageSession, Delivery { strategy: strategies().swap_remove(0) }
+    DeliveryLab, Delivery, Session, Delivery { strategy: strategies().swap_remove(0) }
 }
 
 #[wasm_bindgen]
 impl DeliveryLab {
-    /// Starts a session whose screens also say what each action did. The npm package's screens do not.
-    pub fn traced() -> DeliveryLab {
-        Self(PageSession { is_traced: true, ..Self::new().0 })
-    }
-
     /// Returns the strategies of the agent matrix or the consumer matrix, in link encoding.
     ///
     /// # Errors

@@ -54,17 +54,9 @@ pub use matrix::{Cell, FaultModel, Run, Within, cells, runs, runs_within};
 pub use overlap::{OverlapView, StepResult, TracedStep, WorkerStatus, WorkerView, overlap, overlap_runs};
 pub use run::{Column, Columns, Ending, Item, Kept, Letter, Outcome, Place, RunView, Scene, run_view};
 pub use strategy::{Bracket, Effect, Key, Message, Retention, Step, Strategy, matrix_strategies, strategies};
+pub use trace::{TraceEntry, TraceResult, TransactionState};
 pub use view::{
     DeliveryView, MomentView, ProspectView, ScreenView, StepView, Views, crash_before, finish, play,
     strategy_text,
 };
 pub use world::{AgentRun, Durable, MAX_MESSAGES, State, Volatile};
-
-/// For the page. It is not released.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::trace::{TraceEntry, TraceResult, TransactionState, trace};
-}
-
-// The earlier name of `FaultModel`, kept for compatibility.
-pub use matrix::FaultModel as Turn;

@@ -272,7 +272,7 @@ pub fn strategies() -> Vec<Strategy> {
 }
 
 /// Returns the rows of the consumer matrix: [`strategies`], plus a row that runs the steps of `set` on two updates, where a late
-/// duplicate restores the old balance. That row is a custom order of `set-two`, because the released set of names cannot grow.
+/// duplicate restores the old balance. Stored links have that row as `set-two_fak_`, a custom order of `set-two`.
 pub fn matrix_strategies() -> Vec<Strategy> {
     let mut rows = Vec::new();
     for strategy in strategies() {

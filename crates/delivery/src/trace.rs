@@ -11,7 +11,6 @@ use serde::Serialize;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum TraceResult {
     /// The step did what it is for, or the entry's answer says what happened instead.
     Done,
@@ -41,7 +40,6 @@ pub enum TraceResult {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum TransactionState {
     /// It has not ended yet.
     Open,
@@ -54,7 +52,6 @@ pub enum TransactionState {
 /// One action of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct TraceEntry {
     /// The action's answer.
     pub answer: Answer,
@@ -76,8 +73,8 @@ pub struct TraceEntry {
     pub is_redriven: bool,
 }
 
-/// Returns the actions on a session's path. Entry `n` leads to scene `n + 1` of its screen.
-pub fn trace(session: &Session) -> Vec<TraceEntry> {
+/// Returns the actions on a session's path.
+pub(crate) fn trace(session: &Session) -> Vec<TraceEntry> {
     let (lab, history) = (session.lab(), session.history());
     let mut entries: Vec<TraceEntry> = Vec::new();
     let mut begin = None;

@@ -5,6 +5,7 @@ use crate::ledger::{Ledger, Verdict};
 use crate::link_codec::Session;
 use crate::run::{Columns, RunView, run_view};
 use crate::strategy::{Bracket, Effect, Key, Message, Retention, Step, Strategy};
+use crate::trace::{TraceEntry, trace};
 use crate::world::{State, Volatile};
 use machine::{HistoryFull, LinkFault, Linked as _, Machine as _, MomentId, StepOf};
 use serde::Serialize;
@@ -216,6 +217,8 @@ pub struct ScreenView {
     pub moments: Vec<MomentView>,
     /// The link to this state; null if it would be too long.
     pub link: Option<String>,
+    /// What each action from the start to this state did. Entry `n` leads to scene `n + 1` of `run`.
+    pub trace: Vec<TraceEntry>,
 }
 
 /// The views of a learner's session.
@@ -239,6 +242,7 @@ impl Views for Session {
             link: run.link.clone(),
             run,
             moments: self.timeline(),
+            trace: trace(self),
         }
     }
 

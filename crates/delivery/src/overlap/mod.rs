@@ -29,7 +29,6 @@ const B: Worker = 1;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum WorkerStatus {
     /// The worker can take a step.
     Ready,
@@ -49,7 +48,6 @@ pub enum WorkerStatus {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum StepResult {
     /// The step completed.
     Done,

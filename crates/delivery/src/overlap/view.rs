@@ -14,7 +14,6 @@ use serde::Serialize;
 /// A step that a worker took.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct TracedStep {
     /// 0 for worker A, 1 for B.
     pub worker: usize,
@@ -29,7 +28,6 @@ pub struct TracedStep {
 /// The status of one worker.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct WorkerView {
     /// Whether the worker can take a step.
     pub status: WorkerStatus,
@@ -44,7 +42,6 @@ pub struct WorkerView {
 /// Two workers, and the state that they share.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct OverlapView {
     /// The name of the strategy that the steps are based on.
     #[cfg_attr(feature = "types", ts(type = "StrategyName"))]

@@ -1,7 +1,9 @@
 //! The trace that the sequence diagram draws, compared with the ledger.
 
-use delivery::internal::{TraceEntry, TraceResult, TransactionState, trace};
-use delivery::{Delivery, Effect, Session, Step, agent_strategies, matrix_strategies, play};
+use delivery::{
+    Delivery, Effect, Session, Step, TraceEntry, TraceResult, TransactionState, Views as _, agent_strategies,
+    matrix_strategies, play,
+};
 use machine::Machine as _;
 use proptest::prelude::{ProptestConfig, prop_assert_eq, proptest};
 use proptest::test_runner::RngSeed;
@@ -9,7 +11,7 @@ use proptest::test_runner::RngSeed;
 fn played(actions: &str, strategy: &str) -> Vec<TraceEntry> {
     let mut session = Session::new(Delivery::named("at-most-once").unwrap());
     play(&mut session, &format!("1.delivery.{actions}...{strategy}")).unwrap();
-    trace(&session)
+    session.screen(None).trace
 }
 
 fn results(actions: &str, strategy: &str, step: Step) -> Vec<TraceResult> {
@@ -80,7 +82,7 @@ proptest! {
                 session.act(action).unwrap();
             }
         }
-        let entries = trace(&session);
+        let entries = session.screen(None).trace;
         let paid = entries.iter().filter(|it| {
             matches!(it.answer, delivery::Answer::Did(Step::Apply | Step::Call))
                 && matches!(it.result, TraceResult::Done | TraceResult::Duplicate | TraceResult::Unapproved | TraceResult::Stale)

@@ -16,5 +16,5 @@ export const crash: Decision = {
 
 export const decisions = [crash];
 
-/** Released as the link of `together`. It is one of that option's crash points, so it still opens in the decision. */
+/** Stored links have it for `together`. It is one of that option's crash points, so it still opens in the decision. */
 export const crashAfterCommit = '1.delivery.s5~x~s4...one-transaction';

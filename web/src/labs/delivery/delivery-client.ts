@@ -3,25 +3,23 @@ import source from 'core:delivery';
 import initDelivery, { DeliveryLab } from 'bindings/delivery.js';
 import { compile } from '../../core/core.ts';
 import { SteppedEngine } from '../../core/stepped.ts';
-import type { Cell, DeliveryView, OverlapView, ProspectView, RowName, Run, RunView, ScreenView, TraceEntry } from '../../core/types/delivery.ts';
+import type { Cell, DeliveryView, OverlapView, ProspectView, RowName, Run, RunView, ScreenView } from '../../core/types/delivery.ts';
 
 /** The link to a strategy before anything was done. */
 export const fresh = (strategy: string): string => `1.delivery....${strategy}`;
 
-export type TracedScreen = ScreenView & { trace: TraceEntry[] };
-
-export class DeliveryEngine extends SteppedEngine<TracedScreen, DeliveryLab> {
+export class DeliveryEngine extends SteppedEngine<ScreenView, DeliveryLab> {
   readonly #Lab: typeof DeliveryLab;
 
-  /** The levels bring the class of their own module. The trace is private, so the npm package goes without. */
-  constructor(Lab = DeliveryLab, isTraced = true) {
-    super(isTraced ? Lab.traced() : new Lab());
+  /** The levels bring the class of their own module. */
+  constructor(Lab = DeliveryLab) {
+    super(new Lab());
     this.#Lab = Lab;
   }
 
-  static async load(isTraced = true): Promise<DeliveryEngine> {
+  static async load(): Promise<DeliveryEngine> {
     await compile(initDelivery, source);
-    return new DeliveryEngine(DeliveryLab, isTraced);
+    return new DeliveryEngine();
   }
 
   /** Every strategy of an agent's run, or of a consumer, before anything was done, and its row of the matrix, by trying every run of it. */
@@ -56,8 +54,8 @@ export class DeliveryEngine extends SteppedEngine<TracedScreen, DeliveryLab> {
   }
 
   /** Begins anew at a link's moment, and takes steps to the end; throws {@link Refused} when the link says nothing. */
-  play(link: string): TracedScreen {
-    return this.lab.play(link) as TracedScreen;
+  play(link: string): ScreenView {
+    return this.lab.play(link) as ScreenView;
   }
 
   /** How the run could end, and how it will. */
@@ -66,12 +64,12 @@ export class DeliveryEngine extends SteppedEngine<TracedScreen, DeliveryLab> {
   }
 
   /** Takes steps to the end; null when nothing was left to do. */
-  finish(): TracedScreen | null {
-    return this.lab.finish() as TracedScreen | null;
+  finish(): ScreenView | null {
+    return this.lab.finish() as ScreenView | null;
   }
 
   /** Takes steps until this one is next, and kills the process there. */
-  crashBefore(step: number): TracedScreen {
-    return this.lab.crash_before(step) as TracedScreen;
+  crashBefore(step: number): ScreenView {
+    return this.lab.crash_before(step) as ScreenView;
   }
 }

@@ -1,3 +1,3 @@
 // What other labs may use of the delivery lab.
-export { DeliveryEngine, type TracedScreen } from './delivery-client.ts';
+export { DeliveryEngine } from './delivery-client.ts';
 export { keyName } from './diagram/steps.ts';

@@ -1,13 +1,13 @@
 // The state that the delivery lab's modes share: the core, the runs in the picture, and their link.
 import { isRefused, type Refused } from '../../core/refused.ts';
-import type { Cell, ProspectView, RunView } from '../../core/types/delivery.ts';
+import type { Cell, ProspectView, RunView, ScreenView } from '../../core/types/delivery.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { tell } from '../../ui/lab.ts';
 import { Player } from '../../ui/picture/player.ts';
 import { Predictions } from '../../ui/predictions.ts';
 import type { LabShell } from '../../ui/shell/lab-shell.ts';
 import { ViewLink } from '../../ui/shell/link-view.ts';
-import { type DeliveryEngine, fresh, type TracedScreen } from './delivery-client.ts';
+import { type DeliveryEngine, fresh } from './delivery-client.ts';
 import { durationsOf, frameBeforeFault, runsAt } from './frames.ts';
 import { type DeliveryLinkView, defaultBolt } from './link-view.ts';
 import type { Row } from './matrix-panel.ts';
@@ -31,7 +31,7 @@ export class Session {
 
   mode: Mode = { name: 'experiment', controls: 'steps' };
   /** The core's latest answer, once it has loaded. */
-  screen!: TracedScreen;
+  screen!: ScreenView;
   runs: RunView[] = [];
   last: Last = 'start';
   /** Counts the results, so that a repeated one is announced again. */
@@ -106,7 +106,7 @@ export class Session {
   }
 
   /** Makes one call to the core, shows its answer and reports the step. A refused call changes nothing. */
-  act(call: (engine: DeliveryEngine) => TracedScreen | null, mode?: Mode): Refused | undefined {
+  act(call: (engine: DeliveryEngine) => ScreenView | null, mode?: Mode): Refused | undefined {
     const { host } = this;
     const screen = this.core.ask(call);
     if (!screen || isRefused(screen)) return screen ?? undefined;

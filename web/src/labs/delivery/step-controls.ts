@@ -1,11 +1,12 @@
 // Runs a strategy step by step, with faults, predictions and history, in an experiment or an exercise.
 import { html, nothing, type TemplateResult } from 'lit';
+import type { ScreenView } from '../../core/types/delivery.ts';
 import { checkbox } from '../../ui/controls.ts';
 import { causeButton } from '../../ui/decision/cause.ts';
 import { questionPanel } from '../../ui/question.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { timeline } from '../../ui/timeline.ts';
-import type { DeliveryEngine, TracedScreen } from './delivery-client.ts';
+import type { DeliveryEngine } from './delivery-client.ts';
 import { ledgerPanel, memoryPanel } from './ledger-panel.ts';
 import type { Docked } from './mode.ts';
 import { type Moving, movesPanel } from './moves-panel.ts';
@@ -137,7 +138,7 @@ export class StepControls {
   }
 
   /** Plays the frames that a call adds to the run. */
-  #advance(call: (engine: DeliveryEngine) => TracedScreen | null): void {
+  #advance(call: (engine: DeliveryEngine) => ScreenView | null): void {
     const shown = this.#session.screen.run.scenes.length;
     this.#session.act(call);
     this.#session.play(shown);

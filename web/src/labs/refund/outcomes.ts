@@ -1,10 +1,9 @@
 // Every run that the refund offers, as the core computes it, and what each crash point leads to.
 
-import type { Scene, Step as StepName, TraceEntry } from '../../core/types/delivery.ts';
+import type { Scene, ScreenView, Step as StepName, TraceEntry } from '../../core/types/delivery.ts';
 import type { CrashPoint } from '../../ui/decision/crash-points.ts';
 import type { Choice } from '../../ui/decision/table.ts';
 import { BAHT } from '../../ui/text/money.ts';
-import type { TracedScreen } from '../delivery/index.ts';
 import { refund } from './decisions.ts';
 import { crashAfter, inBaht, keyVariants, moments, runTo, type Step, type Variant, variants } from './runs.ts';
 import type { Payments, RefundText } from './words.en.ts';
@@ -17,8 +16,8 @@ export interface RefundRun extends Step {
   steps: StepName[];
 }
 
-export function allRuns(engine: Record<'open' | 'play', (link: string) => TracedScreen>): RefundRun[] {
-  const runOf = (step: Step, { link, run, view, trace }: TracedScreen): RefundRun => ({
+export function allRuns(engine: Record<'open' | 'play', (link: string) => ScreenView>): RefundRun[] {
+  const runOf = (step: Step, { link, run, view, trace }: ScreenView): RefundRun => ({
     ...step,
     link: link ?? '',
     scenes: run.scenes,

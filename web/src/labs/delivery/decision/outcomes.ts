@@ -1,9 +1,8 @@
 // Every run that the crash decision offers, as the core computes it, and what each crash point leads to.
-import type { RunView, Scene } from '../../../core/types/delivery.ts';
+import type { RunView, Scene, ScreenView } from '../../../core/types/delivery.ts';
 import type { CrashPoint } from '../../../ui/decision/crash-points.ts';
 import { type Choice, linkOf, startOf } from '../../../ui/decision/table.ts';
 import { crash } from '../decisions.ts';
-import type { TracedScreen } from '../delivery-client.ts';
 import { lastScene } from '../frames.ts';
 import { baht } from '../wording.ts';
 import type { DeliveryText } from '../words.en.ts';
@@ -11,10 +10,10 @@ import type { DecisionText } from './words.en.ts';
 
 export interface CrashRun {
   choice: Choice;
-  screen: TracedScreen;
+  screen: ScreenView;
 }
 
-export function allRuns(engine: Record<'open' | 'play', (link: string) => TracedScreen>): CrashRun[] {
+export function allRuns(engine: Record<'open' | 'play', (link: string) => ScreenView>): CrashRun[] {
   const crashes = (option: string | undefined): CrashRun[] => {
     const { steps, strategy } = engine.open(linkOf({ decision: crash, option })).view;
     return steps.slice(1).map((_, index) => {
