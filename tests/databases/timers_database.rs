@@ -4,8 +4,8 @@
 use crate::claim_cost;
 use crate::postgres::Postgres;
 use crate::sqlite::Sqlite;
-use flow::{Chance, Purpose};
 use machine::Machine as _;
+use machine::rng::{Chance, Purpose};
 use schedule::timers::{
     Action, Answer, Backlog, DASHBOARD, DUE_AT, Index, Link, Next, Refusal, State, TIMERS, Timers, Variant,
     Within, cells, every_run, points, variants, visits,

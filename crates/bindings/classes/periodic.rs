@@ -39,15 +39,6 @@ impl PeriodicLab {
         to_js(&self.0.view())
     }
 
-    /// Returns the times of the side effects and lease renewals of each day in the view.
-    ///
-    /// # Errors
-    /// As [`PeriodicLab::catalogue`].
-    pub fn timings(&self) -> Result<JsValue, Error> {
-        let worlds = self.0.worlds();
-        to_js(&worlds.iter().map(|it| it.lab.timings(&it.turns).unwrap_or_default()).collect::<Vec<_>>())
-    }
-
     /// Starts a scenario. Returns false if the name is unknown.
     pub fn begin(&mut self, scene: &str) -> bool {
         let scene = Scene::named(scene);

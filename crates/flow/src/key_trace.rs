@@ -15,7 +15,6 @@ const AROUND_MOVE: u32 = 3;
 /// One partition, with the followed key's messages in it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct KeyPartition {
     /// The partition's number.
     pub number: u32,
@@ -30,7 +29,6 @@ pub struct KeyPartition {
 /// The followed key at one time. Its messages are numbered from 1, in the order in which they were produced.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct KeyFrame {
     /// The original partitions, and the added one that the key maps to.
     pub partitions: Vec<KeyPartition>,

@@ -25,9 +25,9 @@
 //!
 //! - **A run depends only on settings, seed and interventions.** The state machine's state is the list of
 //!   interventions. So history, branches and links work as in every lab, and a web worker recomputes the simulation.
-//! - **Random draws are indexed** ([`Chance`]) by message, attempt and purpose. Changing a setting leaves every other draw
+//! - **Random draws are indexed** ([`machine::rng::Chance`]) by message, attempt and purpose. Changing a setting leaves every other draw
 //!   unchanged, so two compared worlds have the same arrivals and the same failures.
-//! - **Exponential delays are sampled with integers** ([`exponential`]), because floating-point logarithms differ
+//! - **Exponential delays are sampled with integers** ([`machine::rng::exponential`]), because floating-point logarithms differ
 //!   between machines. A draw's leading zeros give the integer part of its base-2 logarithm, and a lookup table computed at
 //!   compile time gives the rest.
 //! - **Arrival times are kept in 1/256 microseconds**, so that rounding errors do not accumulate at a million messages per
@@ -80,7 +80,6 @@ mod scenario;
 mod link_codec;
 mod tiny;
 mod view;
-mod compat;
 
 pub use alert::{Alarms, Measure};
 pub use comparison::{Comparison, Gauge, calm_after, comparison, parting};
@@ -93,8 +92,6 @@ pub use key_order::KeyOrder;
 pub use key_trace::{KeyFrame, KeyPartition};
 pub use keys::{Keys, Spread, moved, partition};
 pub use link_codec::{Link, Session};
-pub use machine::event_queue::{Calendar, Planned};
-pub use machine::rng::{Chance, MILLION, Purpose, below, exponential, happens, up_to};
 pub use mechanism::{AlertFrame, MechanismView, OffsetFrame};
 pub use message::{Cause, Census};
 pub use plan::{Growth, MOST_GROWTH, YEARS, Year};
@@ -113,20 +110,3 @@ pub use view::{
     PartitionView, PictureView, SetView, SettingFaultView, SpreadView, Views, WorkerView, WorldView,
     catalogue, parameter_views, scene_names, series_names,
 };
-
-// Aliases for names from earlier releases.
-pub use flow::MAX_INTERVENTIONS as MAX_TURNS;
-pub use intervention::{Intervention as Turn, InterventionKind as Deed};
-pub use machine::settings as knobs;
-pub use settings::{PARAMETERS as KNOBS, Parameter as Knob};
-pub use view::{
-    InterventionName as DeedName, InterventionView as TurnView, ParameterView as KnobView,
-    parameter_views as knob_views,
-};
-
-#[expect(deprecated, reason = "a released name")]
-pub use compat::Playing;
-
-/// The former name of [`KeyOrder`].
-#[deprecated(note = "it is `KeyOrder`")]
-pub type Order = KeyOrder;

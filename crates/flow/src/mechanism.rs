@@ -14,7 +14,6 @@ const AFTER_MOVE: u64 = 8 * SECOND;
 /// What the broker retains and where its consumers are. A log's offsets are summed over its partitions.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct OffsetFrame {
     /// Messages that the broker has deleted.
     pub deleted: u64,
@@ -54,7 +53,6 @@ impl OffsetFrame {
 /// The DLQ's alert and its owner's response.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct AlertFrame {
     /// How long the oldest unreviewed dead letter has been in the DLQ, in milliseconds.
     pub oldest: u64,
@@ -78,7 +76,6 @@ impl AlertFrame {
 /// frame of the track; the others are empty.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct MechanismView {
     /// The consumer offsets, in the scenes `second-reader` and `replay`.
     pub offsets: Vec<OffsetFrame>,

@@ -14,7 +14,6 @@ const SAMPLES: u64 = 36;
 /// Counts of messages by kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct KindCounts {
     /// One-time codes.
     pub code: u64,
@@ -48,7 +47,6 @@ pub(crate) fn is_too_old(message: &Message, now: u64) -> bool {
 /// A message that waits in a partition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct SampledMessage {
     /// A field name of [`KindCounts`], or `other`.
     #[cfg_attr(feature = "types", ts(type = "'code' | 'notification' | 'ledger' | 'other'"))]
@@ -62,7 +60,6 @@ pub struct SampledMessage {
 /// A partition's backlog.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct PartitionBacklog {
     /// Messages appended so far.
     pub produced: u64,
@@ -73,7 +70,6 @@ pub struct PartitionBacklog {
     /// If unlimited retries of a poison message block the partition, that message's attempt count.
     pub blocked_attempts: Option<u32>,
     /// Messages processed from this partition, excluding those that went through the delay queue.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub done: u64,
     /// The index of the consumer that the partition is assigned to.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -112,7 +108,6 @@ impl PartitionBacklog {
 /// A run at one time. Times are in milliseconds, and counts are totals since the start.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Snapshot {
     /// The time since the start of the run.
     pub at: u64,
@@ -139,53 +134,37 @@ pub struct Snapshot {
     /// The first pair processed out of order: the key, then the earlier and later sequence numbers within that key, from 0.
     pub first_reordering: Option<(u32, u32, u32)>,
     /// Messages that were processed successfully.
-    #[cfg_attr(feature = "types", ts(as = "Option<KindCounts>", optional))]
     pub done: KindCounts,
     /// The part of `done` that was already too old to use, by the TTLs of the scene `useful-age`.
-    #[cfg_attr(feature = "types", ts(as = "Option<KindCounts>", optional))]
     pub done_stale: KindCounts,
     /// Messages that were processed after a later one of their key.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub reordered: u64,
     /// Duplicate side effects.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub duplicates: u64,
     /// Processing attempts.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub attempts: u64,
     /// Finished or pending messages that missed the latency objective. Excludes dead letters and redriven messages.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub late: u64,
     /// The highest end-to-end latency of a processed message. Excludes redriven messages.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub max_latency: u64,
     /// Consumers that are up and have never received a message.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub idle_consumers: u64,
     /// How many times the DLQ alert has fired. It does not fire again until its owner has responded.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub pages: u64,
     /// The DLQ alert has fired, and its owner has not responded yet.
-    #[cfg_attr(feature = "types", ts(as = "Option<bool>", optional))]
     pub is_firing: bool,
     /// Dead letters that nobody has reviewed.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub unseen: u64,
     /// What the broker retains and where its consumers are.
-    #[cfg_attr(feature = "types", ts(as = "Option<OffsetFrame>", optional))]
     pub offsets: OffsetFrame,
     /// Messages that the second consumer has read, out of those produced before it joined.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub past_read: u64,
     /// Messages that the second consumer can never read, out of those produced before it joined.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub past_missed: u64,
     /// Poison messages in the delay queue.
-    #[cfg_attr(feature = "types", ts(as = "Option<usize>", optional))]
-    delayed_poison: usize,
+    pub delayed_poison: usize,
     /// The part of `reviewed` that had waited for more than two hours.
-    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
-    reviewed_late: u64,
+    pub reviewed_late: u64,
 }
 
 impl Snapshot {

@@ -18,7 +18,6 @@ const DAYS: [u32; 3] = [1, 30, 365];
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Cost {
     /// Round trips to the broker.
     OffsetCommits {
@@ -34,7 +33,6 @@ pub enum Cost {
 /// The size of the deduplication table over time, for each way of keeping it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Growth {
     /// The assumed traffic.
     pub messages_per_second: u32,
@@ -49,7 +47,6 @@ pub struct Growth {
 /// One way of keeping the table.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct GrowthRow {
     /// The choice.
     #[cfg_attr(feature = "types", ts(type = "Choice"))]

@@ -30,7 +30,6 @@ pub(crate) trait Model {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Guarantee {
     /// Outbox: a saved order is shipped.
     EveryOrderShips,
@@ -56,7 +55,6 @@ pub enum Guarantee {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Fault {
     /// The running process loses its memory and its open transaction.
     Crash,
@@ -72,7 +70,6 @@ pub enum Fault {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Operation {
     /// The service saves the order.
     CommitOrder,
@@ -116,7 +113,6 @@ pub enum Operation {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum EventKind {
     /// The order is saved.
     OrderCommitted,
@@ -183,7 +179,6 @@ pub enum EventKind {
 /// An entry of a run's log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Event {
     /// What happened.
     pub kind: EventKind,
@@ -207,7 +202,6 @@ impl From<EventKind> for Event {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum StoreKind {
     /// The service's orders table.
     Orders,
@@ -245,7 +239,6 @@ pub enum StoreKind {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Mark {
     /// Nothing to remark.
     Plain,
@@ -270,7 +263,6 @@ pub enum Mark {
 /// A row, a message or a side effect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Item {
     /// Its ID, version or offset.
     pub number: u8,
@@ -287,7 +279,6 @@ impl Mark {
 /// A part of the system with its contents.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Store {
     /// The part of the system that this store represents.
     pub kind: StoreKind,

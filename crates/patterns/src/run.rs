@@ -15,7 +15,6 @@ pub const MAX_FAULTS: usize = 2;
 
 /// What a learner does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Action {
     /// Runs the next operation.
     Step,

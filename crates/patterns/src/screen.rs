@@ -10,7 +10,6 @@ use serde::Serialize;
 /// A run at one step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Screen {
     /// The pattern.
     #[cfg_attr(feature = "types", ts(type = "PatternName"))]
@@ -44,7 +43,6 @@ pub struct Screen {
 /// A setting with its choices.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct SettingView {
     /// The setting.
     #[cfg_attr(feature = "types", ts(type = "Setting"))]
@@ -56,7 +54,6 @@ pub struct SettingView {
 /// One choice of a setting.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct ChoiceView {
     /// The choice.
     #[cfg_attr(feature = "types", ts(type = "Choice"))]
@@ -70,7 +67,6 @@ pub struct ChoiceView {
 /// A line of the program.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct LineView {
     /// What it does.
     pub operation: Operation,
@@ -87,7 +83,6 @@ pub struct LineView {
 /// A guarantee, in this run and in all.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct GuaranteeView {
     /// The guarantee.
     pub guarantee: Guarantee,
@@ -100,7 +95,6 @@ pub struct GuaranteeView {
 /// A fault that the learner can inject.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct FaultView {
     /// The fault.
     pub fault: Fault,
@@ -113,7 +107,6 @@ pub struct FaultView {
 /// A stage of a pattern's guided path.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Guide {
     /// Its index.
     pub stage: usize,

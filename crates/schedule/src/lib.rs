@@ -1,6 +1,6 @@
-//! Schedules, timers and clocks: which jobs overlap, which timers fire exactly once, and which write wins.
+//! Schedules, timers and clocks: which runs of a periodic job happen, which timers fire exactly once, and which write wins.
 //!
-//! Each module is an independent model: [`crontab`], [`periodic`], [`timers`], [`clocks`], [`workflow`], and [`bulk`] for
+//! Each module is an independent model: [`periodic`], [`timers`], [`clocks`], [`workflow`], and [`bulk`] for
 //! ten million timers. Time is an argument and randomness comes from a seed; nothing here reads a clock.
 //!
 //! ```
@@ -21,11 +21,6 @@
 //!   each row with the model's. It starts its own `PostgreSQL` server, and reports when `PostgreSQL` is not installed.
 //! - **The course's own claim query never checks the lease of a claimed row.** It is kept as a variant, next to the corrected
 //!   query.
-//! - **Time zones come from the browser.** The page passes the UTC offsets of the weeks on screen. A time-zone database
-//!   would be larger than the lab.
-//! - **`croner` only parses the fields of a schedule.** Day matching follows cron's own rule, and is tested against another
-//!   implementation.
-//! - **Start times that spread jobs out are found by search.** The result says whether the search ruled out every alternative.
 //! - **Ten million timers are bucketed by due time**, and a bucket is sorted when it comes due. The heap and the timing wheel
 //!   exist for comparison.
 //!
@@ -38,7 +33,5 @@ mod timeline;
 pub mod workflow;
 pub mod timers;
 pub mod clocks;
-#[cfg(feature = "crontab")]
-pub use crontab;
 pub mod periodic;
 pub mod bulk;

@@ -1,6 +1,7 @@
 //! Checks the simulation against theory (M/M/c waiting times, the share of dead letters), and model-checks a tiny log.
 
-use flow::{Chance, Figures, Parameter, Purpose, Settings, Simulation, TinyAction, TinyLog, exponential};
+use flow::{Figures, Parameter, Settings, Simulation, TinyAction, TinyLog};
+use machine::rng::{Chance, Purpose, exponential};
 use machine::{Bounds, Check, Ended, Progress};
 
 #[test]

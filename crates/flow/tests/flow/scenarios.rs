@@ -1,10 +1,8 @@
 //! Generates random scenarios from a number: settings, interventions and a seed.
 
-use flow::{
-    Chance, Flow, Intervention, InterventionKind, MILLION, Parameter, Purpose, SCENES, Setting, Settings,
-    Way, below,
-};
+use flow::{Flow, Intervention, InterventionKind, Parameter, SCENES, Setting, Settings, Way};
 use machine::Machine;
+use machine::rng::{Chance, MILLION, Purpose, below};
 
 /// Each setting's maximum in a random scenario, chosen so that a run of a few seconds exercises many behaviors.
 const MAX_VALUES: &[(Parameter, u32)] = &[

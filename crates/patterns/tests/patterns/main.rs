@@ -32,7 +32,6 @@ fn should_hold(design: &Design, guarantee: Guarantee) -> bool {
         Guarantee::PaidOnce => has("stable-key"),
         Guarantee::NoneSkipped => !has("before-batch"),
         Guarantee::AppliedOnce => has("before-batch") || has("idempotent-handler"),
-        other => panic!("no expectation for {other:?}"),
     }
 }
 

@@ -36,15 +36,11 @@ impl Periodic {
         Ok(self.simulate(interventions)?.0)
     }
 
-    /// When the side effects and lease renewals of the day that [`Periodic::run`] returns happened.
+    /// Like [`Periodic::run`], with the times of the day's side effects and lease renewals.
     ///
     /// # Errors
     /// The settings are invalid.
-    pub fn timings(&self, interventions: &[Intervention]) -> Result<Timings, SettingFault> {
-        Ok(self.simulate(interventions)?.1)
-    }
-
-    fn simulate(&self, interventions: &[Intervention]) -> Result<(Day, Timings), SettingFault> {
+    pub fn simulate(&self, interventions: &[Intervention]) -> Result<(Day, Timings), SettingFault> {
         self.setting.settings.check()?;
         Ok(Simulation::new(&self.setting.settings, self.setting.seed, &self.kept(interventions)).run())
     }

@@ -29,7 +29,6 @@ mod scene;
 mod scenario;
 mod link_codec;
 mod view;
-mod compat;
 
 pub use day::{Counts, DAY, Day, Effect, Kind, Lead, Missed, Run, Why};
 pub use intervention::{Fault, Intervention, MAX_INTERVENTIONS, Refusal};
@@ -43,11 +42,3 @@ pub use view::{
     Catalogue, FaultName, InterventionView, ParameterView, PeriodicView, SetView, Views, WorldView,
     catalogue, parameter_views, scene_names,
 };
-
-// Aliases from earlier releases.
-pub use intervention::{Intervention as Turn, MAX_INTERVENTIONS as MAX_TURNS};
-pub use settings::{PARAMETERS as KNOBS, Parameter as Knob};
-pub use view::{InterventionView as TurnView, ParameterView as KnobView, parameter_views as knob_views};
-
-#[expect(deprecated, reason = "a released name")]
-pub use compat::Playing;

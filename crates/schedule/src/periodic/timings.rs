@@ -5,7 +5,6 @@ use serde::Serialize;
 /// The times of a [`Day`](super::Day) that its runs and terms do not give, in seconds from midnight.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Timings {
     /// For each run of the day, when it attempted its side effect; null if it never did.
     pub effects: Vec<Option<u32>>,
@@ -16,7 +15,6 @@ pub struct Timings {
 /// Renewals of the lease by one replica, none of them late.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Renewals {
     /// The replica's index, from 0.
     pub replica: u32,

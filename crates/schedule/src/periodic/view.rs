@@ -7,6 +7,7 @@ use super::link_codec::Session;
 use super::scenario::World;
 use super::scene::SCENES;
 use super::settings::{PARAMETERS, Parameter, Settings, Unit};
+use super::timings::Timings;
 use crate::timeline::link_text;
 use machine::Machine as _;
 use serde::Serialize;
@@ -102,6 +103,8 @@ pub struct WorldView {
     pub day: Day,
     /// A hash of `day`.
     pub digest: String,
+    /// The times of the day's side effects and lease renewals.
+    pub timings: Timings,
 }
 
 /// The current scene with its results.
@@ -135,13 +138,14 @@ impl Views for Session {
         let world = |World { name, lab, turns }: World| {
             let settings = &lab.setting.settings;
             // This cannot fail: `worlds` returns only days with valid settings.
-            let day = lab.run(&turns).unwrap_or_default();
+            let (day, timings) = lab.simulate(&turns).unwrap_or_default();
             WorldView {
                 name,
                 changed: SetView::of(settings, settings.changed(&own.settings)),
                 turns: turns.iter().map(InterventionView::from).collect(),
                 digest: day.digest(),
                 day,
+                timings,
             }
         };
         PeriodicView {

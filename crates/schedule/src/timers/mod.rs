@@ -45,6 +45,3 @@ pub use verdict::{Verdict, aftermath, finish};
 pub use view::{RowView, ScreenView, StepView, TimersView, Views, WorkerView};
 pub use visits::{Backlog, Index, IndexVisits, MAX_POLLS, Visit, visits};
 pub use worker::{Next, WORKERS, Worker};
-
-// An alias from an earlier release.
-pub use matrix::FaultModel as Turn;

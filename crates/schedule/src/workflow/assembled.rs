@@ -11,7 +11,7 @@ const CLAIMS: [(&str, Claim); 3] = [
 const UPDATES: [(&str, bool); 2] = [("plain", false), ("conditional", true)];
 const KEYS: [(&str, bool); 2] = [("no-keys", false), ("keys", true)];
 
-/// The name of every assembled design. They reuse an existing variant's name, because the set of names is part of the public API.
+/// The name of every assembled design. The parts `mark~plain~no-keys` are this variant, and stored links have them under its name.
 const BASE: &str = "status-before";
 
 /// Every combination of claim, update and idempotency key parts, as its link text and its variant.

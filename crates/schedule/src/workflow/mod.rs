@@ -42,6 +42,3 @@ pub use view::{
     WorkerView, WorkflowView,
 };
 pub use world::{Durable, EFFECTS, Move, Outside, Reply, State, Volatile, Which, Worker};
-
-// An alias from an earlier release.
-pub use matrix::FaultModel as Turn;

@@ -448,7 +448,7 @@ fn a_freeze_postpones_only_a_side_effect_that_is_still_to_come_and_stops_the_ren
     let lab = scene("lead-lost").lab;
     let noon = |frozen_at| {
         let turns = [Intervention { at: frozen_at, fault: Fault::Pause(0, 120) }];
-        let (day, timings) = (lab.run(&turns).unwrap(), lab.timings(&turns).unwrap());
+        let (day, timings) = lab.simulate(&turns).unwrap();
         assert_eq!(timings.effects.len(), day.runs.len());
         let runs = day.runs.iter().zip(&timings.effects).filter(|(run, _)| run.due == NOON);
         let sent: Vec<_> = runs.map(|(run, at)| (run.replica, at.unwrap() - NOON)).collect();

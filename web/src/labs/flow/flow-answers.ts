@@ -32,7 +32,7 @@ export interface Track {
   columns: Uint32Array;
   mechanism: MechanismView | null;
   /** One for each frame; empty where no picture is drawn. */
-  snapshots: Required<Snapshot>[];
+  snapshots: Snapshot[];
   /** A variant's own values come first. */
   settings: FlowView['settings'];
 }

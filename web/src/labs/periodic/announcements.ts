@@ -1,10 +1,10 @@
 // What the lab says about a day that is no decision's, and about its selected time.
+import type { PeriodicView } from '../../core/types/periodic.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { isOneJob, sentence } from './day-events.ts';
 import type { DaySession } from './day-session.ts';
 import { figuresWords } from './figures.ts';
 import { isGuided } from './lessons.ts';
-import type { TimedView } from './periodic-client.ts';
 import { clock, type Units } from './units.ts';
 import type { PeriodicText } from './words.en.ts';
 
@@ -15,7 +15,7 @@ const said = (words: string, tone: Announcement['tone'], code = ''): Announcemen
 /** `step` is the step of the scenario's lesson; undefined after other changes. */
 export function dayResult(
   { drafts, refusal }: DaySession,
-  view: TimedView,
+  view: PeriodicView,
   step: number | undefined,
   words: PeriodicText,
   units: Units,
@@ -46,7 +46,7 @@ export function dayResult(
 }
 
 /** The events at the selected time, problems first; or else the day's totals. */
-export function selectedEvents({ at, events, problems }: DaySession, view: TimedView, words: PeriodicText, units: Units): Announcement {
+export function selectedEvents({ at, events, problems }: DaySession, view: PeriodicView, words: PeriodicText, units: Units): Announcement {
   const here = events.filter((it) => it.at === at).sort((one, other) => Number(other.isTrouble) - Number(one.isTrouble));
   if (at === undefined || here.length === 0) {
     const figures = view.worlds[0] ? figuresWords(view.worlds[0], words, units) : '';

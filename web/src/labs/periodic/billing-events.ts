@@ -1,8 +1,7 @@
 // What a decision shows of its day: the events of a few minutes around the fault.
-import type { Effect } from '../../core/types/periodic.ts';
+import type { Effect, PeriodicView, WorldView } from '../../core/types/periodic.ts';
 import type { Choice } from '../../ui/decision/table.ts';
 import { replicas as firstDecision } from './decisions.ts';
-import type { TimedView, TimedWorld } from './periodic-client.ts';
 import { clock, DAY } from './units.ts';
 import type { Invoices } from './words.en.ts';
 
@@ -46,7 +45,7 @@ function periodsOf({ decision, option }: Choice): Period[] {
   return option === 'longer' ? FREEZE_THEN_CRASH : FREEZE;
 }
 
-function attemptsOf({ day, timings, turns }: TimedWorld): Attempt[] {
+function attemptsOf({ day, timings, turns }: WorldView): Attempt[] {
   return day.runs.flatMap(({ replica, effect, from }, index) => {
     const at = timings.effects[index];
     if (typeof at !== 'number') return [];
@@ -56,8 +55,8 @@ function attemptsOf({ day, timings, turns }: TimedWorld): Attempt[] {
   });
 }
 
-export function billingEvents(choice: Choice, view: TimedView): BillingEvent[] {
-  const world = view.worlds[0] as TimedWorld;
+export function billingEvents(choice: Choice, view: PeriodicView): BillingEvent[] {
+  const world = view.worlds[0] as WorldView;
   const { day, turns, timings } = world;
   const periods = periodsOf(choice);
   const isShown = (at: number) => periods.some(([from, until]) => at >= from && at < until);

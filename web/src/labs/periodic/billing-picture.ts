@@ -1,5 +1,6 @@
 // The picture of a decision: which replica sends each invoice, and what the customer receives.
 import { html, type TemplateResult } from 'lit';
+import type { PeriodicView } from '../../core/types/periodic.ts';
 import { type Headline, headline } from '../../ui/decision/headline.ts';
 import type { Choice } from '../../ui/decision/table.ts';
 import { decisionPace, type Player } from '../../ui/picture/player.ts';
@@ -11,16 +12,15 @@ import { type BillingEvent, billingEvents, invoicesIn } from './billing-events.t
 import { frozenLeader } from './decisions.ts';
 import { leaderSequence } from './leader-sequence.ts';
 import { valueOf as settingOf } from './lessons.ts';
-import type { TimedView } from './periodic-client.ts';
 import { replicaTable } from './replica-table.ts';
 import type { PeriodicText } from './words.en.ts';
 
 const ROW_MILLISECONDS = 900;
 
-const leaderOf = (choice: Choice, view: TimedView, events: BillingEvent[], words: PeriodicText): ReturnType<typeof leaderSequence> =>
+const leaderOf = (choice: Choice, view: PeriodicView, events: BillingEvent[], words: PeriodicText): ReturnType<typeof leaderSequence> =>
   leaderSequence(events, { isFenced: Boolean(settingOf(view, 'fenced')), namesRenewals: choice.option !== undefined }, words);
 
-export function billingFrames(choice: Choice, view: TimedView, words: PeriodicText): number[] {
+export function billingFrames(choice: Choice, view: PeriodicView, words: PeriodicText): number[] {
   const events = billingEvents(choice, view);
   if (choice.decision !== frozenLeader) return decisionPace(events.slice(1).map(() => ROW_MILLISECONDS));
   return decisionPace(sequenceDurations(leaderOf(choice, view, events, words).rows));
@@ -28,7 +28,7 @@ export function billingFrames(choice: Choice, view: TimedView, words: PeriodicTe
 
 interface Billing {
   choice: Choice;
-  view: TimedView;
+  view: PeriodicView;
   caption: string;
   player: Player;
   /** The button of step 1. */

@@ -1,12 +1,12 @@
 // The day that the lab shows: its settings and faults, the part that is looked at, and the history behind Undo.
 import { isRefused, type Refused } from '../../core/refused.ts';
-import { type Parameter, type Scene, scenes } from '../../core/types/periodic.ts';
+import { type Parameter, type PeriodicView, type Scene, scenes } from '../../core/types/periodic.ts';
 import type { CoreClient } from '../../ui/core-client.ts';
 import { plainDigits } from '../../ui/shell/typed-number.ts';
 import { type DayEvent, eventsOf, troubles } from './day-events.ts';
 import { decisionOf } from './decisions.ts';
 import { type FaultRefusal, faultText, firstFault, type NextFault } from './faults-panel.ts';
-import type { PeriodicEngine, TimedView } from './periodic-client.ts';
+import type { PeriodicEngine } from './periodic-client.ts';
 import type { Looking } from './picture-panel.ts';
 import type { Draft } from './settings-panel.ts';
 import { isWithin, lettersOf, type Sight, sightAt, sightFrom, sightOf } from './sight.ts';
@@ -26,11 +26,11 @@ interface Listener {
   /** Anything that is shown has changed. */
   changed(): void;
   /** The core has computed another day. */
-  simulated(view: TimedView): void;
+  simulated(view: PeriodicView): void;
 }
 
 export class DaySession {
-  view: TimedView | undefined;
+  view: PeriodicView | undefined;
   /** The part of the day that the learner chose; without one, the first problem is shown. */
   chosen: Sight | undefined;
   /** The selected time, in seconds from midnight. */
@@ -51,7 +51,7 @@ export class DaySession {
 
   /** The links that Undo returns to, oldest first. */
   #history: string[] = [];
-  readonly #previews = new Map<string, TimedView>();
+  readonly #previews = new Map<string, PeriodicView>();
   readonly #core: CoreClient<PeriodicEngine>;
   readonly #listener: Listener;
 
@@ -77,13 +77,13 @@ export class DaySession {
   }
 
   /** The current scenario before any change or fix. */
-  get preset(): TimedView | undefined {
+  get preset(): PeriodicView | undefined {
     const scene = this.view?.scene;
     return scene && this.preview(decisionOf[scene]?.failure ?? scene);
   }
 
   /** Another day, without affecting this one. */
-  preview(sceneOrLink: string): TimedView | undefined {
+  preview(sceneOrLink: string): PeriodicView | undefined {
     if (!this.#previews.has(sceneOrLink)) this.#core.ask((engine) => this.#previews.set(sceneOrLink, engine.preset(sceneOrLink)));
     return this.#previews.get(sceneOrLink);
   }

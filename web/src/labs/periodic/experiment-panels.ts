@@ -1,12 +1,11 @@
 // Experiment: the whole day beside its comparisons, the faults, and every setting.
 import { html, type TemplateResult } from 'lit';
-import type { ParameterView } from '../../core/types/periodic.ts';
+import type { ParameterView, PeriodicView } from '../../core/types/periodic.ts';
 import { selectedEvents } from './announcements.ts';
 import type { DaySession } from './day-session.ts';
 import { faultsPanel } from './faults-panel.ts';
 import { figuresPanel } from './figures.ts';
 import { valueOf as settingOf } from './lessons.ts';
-import type { TimedView } from './periodic-client.ts';
 import { picturePanel } from './picture-panel.ts';
 import { needsPanel, settingsPanel } from './settings-panel.ts';
 import type { Units } from './units.ts';
@@ -15,7 +14,7 @@ import { wordsPanel } from './words-panel.ts';
 
 export function experimentPanels(
   day: DaySession,
-  view: TimedView,
+  view: PeriodicView,
   parameters: ParameterView[],
   words: PeriodicText,
   units: Units,

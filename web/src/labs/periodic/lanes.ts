@@ -1,9 +1,8 @@
 // A part of a day, large: a lane for each replica, its runs as bars, who believes to lead behind them, and what went wrong.
 import { html, nothing, svg, type SVGTemplateResult, type TemplateResult } from 'lit';
-import type { Day, Effect, InterventionView, Run } from '../../core/types/periodic.ts';
+import type { Day, Effect, InterventionView, Run, WorldView } from '../../core/types/periodic.ts';
 import type { PeriodicText } from './words.en.ts';
 import { ledTwice } from './day-events.ts';
-import type { TimedWorld } from './periodic-client.ts';
 import { rowsOf } from './rows.ts';
 import type { Sight } from './sight.ts';
 import { clock, DAY } from './units.ts';
@@ -93,7 +92,7 @@ export interface Stage {
 
 /** Its patterns are those of {@link patterns}, which stand once beside all such pictures. */
 export function lanesPicture(
-  world: TimedWorld,
+  world: WorldView,
   showing: Showing,
   words: PeriodicText,
 ): TemplateResult {

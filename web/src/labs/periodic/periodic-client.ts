@@ -2,15 +2,7 @@
 import source from 'core:periodic';
 import initPeriodic, { PeriodicLab } from 'bindings/periodic.js';
 import { compile } from '../../core/core.ts';
-import type { Catalogue, PeriodicView, Refusal as InterventionRefusal, SettingFault, Timings, WorldView } from '../../core/types/periodic.ts';
-
-export type TimedWorld = WorldView & { timings: Timings };
-export type TimedView = Omit<PeriodicView, 'worlds'> & { worlds: TimedWorld[] };
-
-function timedView(lab: PeriodicLab): TimedView {
-  const [view, timings] = [lab.view() as PeriodicView, lab.timings() as Timings[]];
-  return { ...view, worlds: view.worlds.map((world, index) => ({ ...world, timings: timings[index] as Timings })) };
-}
+import type { Catalogue, PeriodicView, Refusal as InterventionRefusal, SettingFault } from '../../core/types/periodic.ts';
 
 export class PeriodicEngine {
   readonly #lab = new PeriodicLab();
@@ -24,15 +16,15 @@ export class PeriodicEngine {
     return PeriodicLab.catalogue() as Catalogue;
   }
 
-  view(): TimedView {
-    return timedView(this.#lab);
+  view(): PeriodicView {
+    return this.#lab.view() as PeriodicView;
   }
 
   /** A scenario before any change, or the day of a link. The current session is not affected. */
-  preset(sceneOrLink: string): TimedView {
+  preset(sceneOrLink: string): PeriodicView {
     const lab = new PeriodicLab();
     if (!lab.begin(sceneOrLink)) lab.open(sceneOrLink);
-    const view = timedView(lab);
+    const view = lab.view() as PeriodicView;
     lab.free();
     return view;
   }

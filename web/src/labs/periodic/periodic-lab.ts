@@ -1,7 +1,7 @@
 // The lab of periodic jobs: two decisions, four guided scenarios, and any day that the learner makes of them.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { type ParameterView, type Scene, scenes } from '../../core/types/periodic.ts';
+import { type ParameterView, type PeriodicView, type Scene, scenes } from '../../core/types/periodic.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
 import type { Choice } from '../../ui/decision/table.ts';
@@ -24,7 +24,7 @@ import { fencingReplays } from './fencing-replays.ts';
 import { figuresWords } from './figures.ts';
 import { isGuided, lessonStep, lessons, valueOf as settingOf } from './lessons.ts';
 import { loadCharts } from './load-chart.ts';
-import { PeriodicEngine, type TimedView } from './periodic-client.ts';
+import { PeriodicEngine } from './periodic-client.ts';
 import { lessonSystems, sources } from './sources.ts';
 import { stage, switches } from './stage.ts';
 import { styles } from './styles.ts';
@@ -98,7 +98,7 @@ export class PeriodicLabElement extends LabShell {
     this.requestUpdate();
   }
 
-  #onSimulated({ scene, worlds }: TimedView): void {
+  #onSimulated({ scene, worlds }: PeriodicView): void {
     this.#decision.player.show(this.#frames());
     const counts = worlds[0]?.day.counts;
     if (!this.#reportsSteps || !counts) return;
@@ -149,7 +149,7 @@ export class PeriodicLabElement extends LabShell {
       ${experiment(this.isExperimenting ? panels() : nothing, text, this.#experiment)}`;
   }
 
-  #takeaway(view: TimedView): unknown {
+  #takeaway(view: PeriodicView): unknown {
     const { scene } = view;
     const { preset } = this.#day;
     const { lessons, takeaway: all } = this.#words;
@@ -164,7 +164,7 @@ export class PeriodicLabElement extends LabShell {
     return this.compact ? undefined : { isOpen: this.isExperimenting, isLinked: this.#choice !== undefined, onToggle };
   }
 
-  #question(choice: Choice, view: TimedView): TemplateResult {
+  #question(choice: Choice, view: PeriodicView): TemplateResult {
     const [step, words] = [this.#decision, this.#words];
     const { decision, option, phase } = choice;
     const invoicesAt = (link: string) => {
@@ -187,7 +187,7 @@ export class PeriodicLabElement extends LabShell {
     return html`${picture} ${step.dock({ ...around, choice, words: decisionWords, facts: invoicesIn(billingEvents(choice, view)), points, onward, share: this.share })}`;
   }
 
-  #scenario(view: TimedView): TemplateResult {
+  #scenario(view: PeriodicView): TemplateResult {
     const [day, words] = [this.#day, this.#words];
     const { preset } = day;
     const step = preset && lessonStep(view, preset);
@@ -210,7 +210,7 @@ export class PeriodicLabElement extends LabShell {
       ${dock(dayResult(day, view, step, words, this.#units), day.announcements, controls, this.text)}`;
   }
 
-  #lanes(view: TimedView): TemplateResult {
+  #lanes(view: PeriodicView): TemplateResult {
     const [words, units, { sight, marked, looking, crash, set }] = [this.#words, this.#units, this.#day];
     const [own] = view.worlds;
     const range = words.stretch(clock(sight.from), clock(sight.from + sight.span));

@@ -1,13 +1,12 @@
 // The picture: the whole day, what happened at the moment that is marked, and the compared days on one axis. The lab's own day is drawn above.
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { WorldView } from '../../core/types/periodic.ts';
+import type { PeriodicView, WorldView } from '../../core/types/periodic.ts';
 import { answerLine, type Announcement } from '../../ui/answer.ts';
 import { button } from '../../ui/controls.ts';
 import type { PeriodicText } from './words.en.ts';
 import { figuresLine, figuresWords } from './figures.ts';
 import { axis, effectSign, lanesPicture, missedSign } from './lanes.ts';
-import type { TimedView } from './periodic-client.ts';
 import { isWithin, type Sight, spans } from './sight.ts';
 import { clock, type Units } from './units.ts';
 import { wholeDay } from './whole-day.ts';
@@ -34,7 +33,7 @@ export interface Looking {
   choose(at: number): void;
 }
 
-export function picturePanel(view: TimedView, showing: Showing, looking: Looking, words: PeriodicText, units: Units): TemplateResult {
+export function picturePanel(view: PeriodicView, showing: Showing, looking: Looking, words: PeriodicText, units: Units): TemplateResult {
   const { replicas, sight, at, badges, names, told, said } = showing;
   const part = words.stretch(clock(sight.from), clock(sight.from + sight.span));
   return html`<section class="card day" aria-label=${words.day}>

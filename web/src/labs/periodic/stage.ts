@@ -4,7 +4,6 @@ import type { Parameter, PeriodicView } from '../../core/types/periodic.ts';
 import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { axis, type Lane, lanesPicture, patterns } from './lanes.ts';
 import { valueOf } from './lessons.ts';
-import type { TimedView } from './periodic-client.ts';
 import { legend } from './picture-panel.ts';
 import { isWithin, type Sight } from './sight.ts';
 import type { PeriodicText } from './words.en.ts';
@@ -168,7 +167,7 @@ export const stageStyles = css`
 const STEP = 10;
 
 export interface Staged {
-  view: TimedView;
+  view: PeriodicView;
   replicas: number;
   sight: Sight;
   /** The second at which a replica is stopped by keyboard. */

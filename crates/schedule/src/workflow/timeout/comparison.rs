@@ -7,7 +7,6 @@ use serde::Serialize;
 /// The worst outcome of one recovery.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct TimeoutCell {
     /// How the timeout is handled.
     pub recovery: Recovery,
@@ -18,7 +17,6 @@ pub struct TimeoutCell {
 /// One design under every recovery.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct TimeoutRow {
     /// The design's name.
     #[cfg_attr(feature = "types", ts(type = "VariantName"))]

@@ -9,7 +9,6 @@ use serde::Serialize;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum CallFault {
     /// The bank pays, but its response is lost. The worker sees a timeout.
     ResponseLost,
@@ -23,7 +22,6 @@ pub enum CallFault {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Recovery {
     /// Assumes that nothing was paid, and cancels the loan.
     Compensate,
@@ -39,7 +37,6 @@ impl Recovery {
 
 /// An action of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum TimeoutAction {
     /// The worker calls the bank.
     Call(CallFault),
@@ -51,7 +48,6 @@ pub enum TimeoutAction {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum TimeoutEvent {
     /// The payout request reaches the bank.
     Requested,

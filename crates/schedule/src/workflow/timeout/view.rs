@@ -10,7 +10,6 @@ use serde::Serialize;
 /// The scenario at one step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct TimeoutView {
     /// The design, in link notation.
     pub design: String,
@@ -35,7 +34,6 @@ pub struct TimeoutView {
 /// Everything that the screen shows for the current step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct TimeoutScreen {
     /// The verdict after the last action; null after a jump in the history.
     pub answer: Option<Verdict>,

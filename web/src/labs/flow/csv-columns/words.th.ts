@@ -1,4 +1,4 @@
-// Column headings of the CSV downloads. Programs read them, so they stay as released when the labels on screen change.
+// Column headings of the CSV downloads. Programs read them, so they stay the same when the labels on screen change.
 export const csvColumns = {
   here: 'โลกนี้',
   twins: {

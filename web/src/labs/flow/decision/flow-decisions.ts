@@ -16,7 +16,7 @@ import { flowTexts } from '../words.en.ts';
 import { consumerLagTopic } from './consumer-lag.ts';
 import { dialsPanel } from './dials.ts';
 import { hotPartitionTopic } from './hot-partition.ts';
-import type { LiveTopic, TopicFrame, TopicRecording } from './live-topic.ts';
+import type { LiveTopic, TopicFrame } from './live-topic.ts';
 import { monitoringTopic } from './monitoring.ts';
 import { poisonTopic } from './poison.ts';
 import { queueOrLogTopic } from './queue-or-log.ts';
@@ -123,7 +123,7 @@ export class FlowDecisions {
   }
 
   async #record(topic: LiveTopic<unknown>, link: string, settings = {}): Promise<RecordedRun | undefined> {
-    const recording = (await this.#session.ask((worker) => worker.record(link, topic.times, settings))) as TopicRecording | undefined;
+    const recording = await this.#session.ask((worker) => worker.record(link, topic.times, settings));
     return recording && { recording, facts: topic.read(recording) };
   }
 

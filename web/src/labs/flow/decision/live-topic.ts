@@ -1,15 +1,13 @@
 // What each of the flow lab's decisions supplies: when to record its run, how to read it, and how to draw a frame.
-import type { Parameter, Scene, Snapshot } from '../../../core/types/flow.ts';
+import type { Parameter, Scene } from '../../../core/types/flow.ts';
 import type { Figure, Headline } from '../../../ui/decision/headline.ts';
 import type { Decision, DecisionWords } from '../../../ui/decision/table.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import type { Recording } from '../flow-answers.ts';
 import type { Dials } from './dials.ts';
 
-export type TopicRecording = Omit<Recording, 'snapshots'> & { snapshots: Required<Snapshot>[] };
-
 export interface TopicFrame<Facts> {
-  recording: TopicRecording;
+  recording: Recording;
   /** An index into the snapshots. */
   position: number;
   language: Language;
@@ -28,7 +26,7 @@ export interface LiveTopic<Facts> {
   dials: Dials;
   /** What a dial also sets, because it has no effect otherwise. */
   implied?: Partial<Record<Parameter, Partial<Record<Parameter, number>>>>;
-  read(recording: TopicRecording): Facts;
+  read(recording: Recording): Facts;
   /** `button` is the label of the cause button. */
   words(language: Language): DecisionWords<Facts> & { button: string };
   headline(frame: TopicFrame<Facts>): Figure & Pick<Headline, 'also'>;

@@ -1,10 +1,11 @@
 // The lanes, consumers and end boxes of one frame, with every count as text. The envelopes are drawn over it.
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
+import type { Snapshot } from '../../../core/types/flow.ts';
 import { cast } from '../../../ui/picture/cast.ts';
 import { envelopeIcon, type Stamp } from '../../../ui/picture/envelope.ts';
 import { count } from '../decision/count.ts';
-import { type Box, countIn, type Frame, isJammed, KINDS, kindsIn, type LanesRun, laneAt, staleDone, unassigned } from './model.ts';
+import { type Box, countIn, isJammed, KINDS, kindsIn, type LanesRun, laneAt, staleDone, unassigned } from './model.ts';
 import { TONES } from './motion.ts';
 import type { LanesText } from './words.en.ts';
 
@@ -29,14 +30,14 @@ const figure = (name: string, value: number): TemplateResult => html`<b data-cou
 const isThin = ({ lanes }: LanesRun): boolean => lanes.length > MAX_TALL_LANES;
 
 /** A face on each thin lane would hide that a few consumers share them all. */
-const isShared = (run: LanesRun, { consumers, partitions }: Frame): boolean =>
+const isShared = (run: LanesRun, { consumers, partitions }: Snapshot): boolean =>
   isThin(run) && consumers > 0 && consumers < partitions.length;
 
 /** The labels of thin lanes would cover each other, so only the first jammed one has a label. */
-const isLabelled = (run: LanesRun, frame: Frame, index: number): boolean =>
+const isLabelled = (run: LanesRun, frame: Snapshot, index: number): boolean =>
   !isThin(run) || index === run.lanes.find((it) => isJammed(laneAt(frame, it)));
 
-function lane(run: LanesRun, frame: Frame, index: number, words: LanesText): TemplateResult {
+function lane(run: LanesRun, frame: Snapshot, index: number, words: LanesText): TemplateResult {
   const state = laneAt(frame, index);
   const isJam = isJammed(state);
   // An outage that begins with the run has not happened yet in its first frame.
@@ -57,7 +58,7 @@ function lane(run: LanesRun, frame: Frame, index: number, words: LanesText): Tem
 const part = (name: string, label: string, value: number, stamp?: Stamp): TemplateResult =>
   html`<p class="part">${stamp && guard([name], () => envelopeIcon(stamp))}<span>${label}</span> ${figure(name, value)}</p>`;
 
-function parts(run: LanesRun, frame: Frame, box: Box, words: LanesText): unknown {
+function parts(run: LanesRun, frame: Snapshot, box: Box, words: LanesText): unknown {
   const kinds = kindsIn(box, frame);
   if (run.hasKinds && kinds) return KINDS.map((kind) => part(`${box}-${kind}`, words.kinds[kind], kinds[kind], { kind }));
   if (box === 'lost' && run.last.lost.poison > 0)
@@ -71,14 +72,14 @@ function parts(run: LanesRun, frame: Frame, box: Box, words: LanesText): unknown
   return html`<p class="part">${words.overtook(key + 1, later + 1, earlier + 1)}</p>`;
 }
 
-const endBox = (run: LanesRun, frame: Frame, box: Box, words: LanesText): TemplateResult =>
+const endBox = (run: LanesRun, frame: Snapshot, box: Box, words: LanesText): TemplateResult =>
   html`<div class="box ${TONES[box]}" data-box=${box}>
     <p class="total"><span>${words.boxes[box]}</span> ${figure(box, countIn(box, frame))}</p>
     ${parts(run, frame, box, words)}
     <div class="pile"></div>
   </div>`;
 
-export function board(run: LanesRun, frame: Frame, words: LanesText): TemplateResult {
+export function board(run: LanesRun, frame: Snapshot, words: LanesText): TemplateResult {
   const partitions = frame.partitions.length;
   const idle = unassigned(frame);
   const isDown = frame.consumers === 0 && frame.at > 0;

@@ -1,8 +1,6 @@
 // What the lanes picture shows of a run: its lanes and end boxes, and their counts in each snapshot.
 import type { KindCounts, PartitionBacklog, Snapshot } from '../../../core/types/flow.ts';
 
-export type Frame = Required<Snapshot>;
-
 export const KINDS = ['code', 'notification', 'ledger'] as const;
 
 /** More partitions would be too thin to see, so only the busiest are drawn. */
@@ -12,30 +10,30 @@ const MAX_LANES = 20;
 const MIN_JAM = 25;
 
 const COUNTS = {
-  done: ({ census }: Frame) => census.done,
-  reordered: ({ reordered }: Frame) => reordered,
-  duplicates: ({ duplicates }: Frame) => duplicates,
-  delayed: ({ census }: Frame) => census.delayed,
-  dead: ({ census }: Frame) => census.dead,
-  expired: ({ census }: Frame) => census.expired,
-  lost: ({ census }: Frame) => census.lost,
+  done: ({ census }: Snapshot) => census.done,
+  reordered: ({ reordered }: Snapshot) => reordered,
+  duplicates: ({ duplicates }: Snapshot) => duplicates,
+  delayed: ({ census }: Snapshot) => census.delayed,
+  dead: ({ census }: Snapshot) => census.dead,
+  expired: ({ census }: Snapshot) => census.expired,
+  lost: ({ census }: Snapshot) => census.lost,
 };
 
 export type Box = keyof typeof COUNTS;
 
-export const countIn = (box: Box, frame: Frame): number => COUNTS[box](frame);
+export const countIn = (box: Box, frame: Snapshot): number => COUNTS[box](frame);
 
-export const kindsIn = (box: Box, frame: Frame): KindCounts | undefined =>
+export const kindsIn = (box: Box, frame: Snapshot): KindCounts | undefined =>
   box === 'done' || box === 'expired' || box === 'lost' ? frame[box] : undefined;
 
-export const staleDone = ({ done_stale }: Frame): number => done_stale.code + done_stale.notification;
+export const staleDone = ({ done_stale }: Snapshot): number => done_stale.code + done_stale.notification;
 
 /** Consumers beyond the number of partitions. */
-export const unassigned = ({ consumers, partitions }: Frame): number =>
+export const unassigned = ({ consumers, partitions }: Snapshot): number =>
   partitions.length > 0 ? Math.max(0, consumers - partitions.length) : 0;
 
 /** A queue is one lane. A partition that is added later is empty until then. */
-export function laneAt({ partitions, census }: Frame, lane: number): PartitionBacklog {
+export function laneAt({ partitions, census }: Snapshot, lane: number): PartitionBacklog {
   const { produced, waiting, done } = partitions.length > 0 ? { produced: 0, waiting: 0, done: 0 } : census;
   return partitions[lane] ?? { produced, waiting, done, sample: [], blocked_attempts: null };
 }
@@ -53,8 +51,8 @@ export interface Look {
 
 /** What stays the same in every frame of a run. */
 export interface LanesRun extends Look {
-  frames: readonly Frame[];
-  last: Frame;
+  frames: readonly Snapshot[];
+  last: Snapshot;
   lanes: number[];
   /** Only those that the run uses. */
   boxes: Box[];
@@ -62,8 +60,8 @@ export interface LanesRun extends Look {
   hasUnassigned: boolean;
 }
 
-export function lanesRun(frames: readonly Frame[], look: Look = {}): LanesRun {
-  const last = frames.at(-1) as Frame;
+export function lanesRun(frames: readonly Snapshot[], look: Look = {}): LanesRun {
+  const last = frames.at(-1) as Snapshot;
   const lanes = [...Array(Math.max(1, last.partitions.length)).keys()]
     .sort((a, b) => laneAt(last, b).produced - laneAt(last, a).produced)
     .slice(0, MAX_LANES)
@@ -87,4 +85,4 @@ export function hotShareIn({ hotKey, last }: LanesRun, lane: number): number {
   return last.partitions.some((it) => it.produced > produced) ? 0 : (hotKey.share * last.census.produced) / produced;
 }
 
-export const frameAt = ({ frames, last }: LanesRun, position: number): Frame => frames[Math.max(0, position)] ?? last;
+export const frameAt = ({ frames, last }: LanesRun, position: number): Snapshot => frames[Math.max(0, position)] ?? last;

@@ -1,7 +1,8 @@
 // Where each envelope is in a frame. An envelope stands for many messages, and lands in a box when the core's count rises.
+import type { Snapshot } from '../../../core/types/flow.ts';
 import { type Envelope, type Place, type Stamp, scatter } from '../../../ui/picture/envelope.ts';
 import { type Area, onPile, PILE_SIZE } from '../../../ui/picture/pile.ts';
-import { type Box, countIn, type Frame, frameAt, hotShareIn, isJammed, KINDS, kindsIn, type LanesRun, laneAt } from './model.ts';
+import { type Box, countIn, frameAt, hotShareIn, isJammed, KINDS, kindsIn, type LanesRun, laneAt } from './model.ts';
 
 /** In the order of the run's lanes and boxes. */
 export interface Geometry {
@@ -33,7 +34,7 @@ export const TONES = {
 const scaled = (count: number, full: number, room: number): number =>
   Math.min(count, Math.ceil(room * Math.min(1, count / Math.max(1, full)) ** 0.4));
 
-const pileSize = (run: LanesRun, box: Box, frame: Frame): number => scaled(countIn(box, frame), run.last.census.produced, PILE_SIZE);
+const pileSize = (run: LanesRun, box: Box, frame: Snapshot): number => scaled(countIn(box, frame), run.last.census.produced, PILE_SIZE);
 
 /** `along` is 0 at the belt's entrance and 1 at its head. */
 function onBelt({ x, y, width, height }: Area, along: number): Place {
@@ -42,7 +43,7 @@ function onBelt({ x, y, width, height }: Area, along: number): Place {
 }
 
 /** Picks kinds in proportion to their counts in the box. */
-function stampIn(run: LanesRun, box: Box, frame: Frame, index: number): Stamp {
+function stampIn(run: LanesRun, box: Box, frame: Snapshot, index: number): Stamp {
   const kinds = kindsIn(box, frame);
   let rest = scatter(index) * countIn(box, frame);
   for (const kind of KINDS) {

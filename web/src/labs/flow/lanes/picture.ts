@@ -1,18 +1,19 @@
 // The lanes picture: one frame of a run, as a board with envelopes over it. It has no clock of its own.
 import { html, LitElement, type TemplateResult } from 'lit';
+import type { Snapshot } from '../../../core/types/flow.ts';
 import { castStyles } from '../../../ui/picture/cast.ts';
 import { envelope } from '../../../ui/picture/envelope.ts';
 import type { Area } from '../../../ui/picture/pile.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { board } from './board.ts';
-import { type Frame, frameAt, type LanesRun, type Look, lanesRun } from './model.ts';
+import { frameAt, type LanesRun, type Look, lanesRun } from './model.ts';
 import { envelopesAt, type Geometry } from './motion.ts';
 import { styles } from './styles.ts';
 import { lanesTexts } from './words.en.ts';
 
 interface LanesView {
   /** Must be the same array for as long as the run is shown. */
-  snapshots: readonly Frame[];
+  snapshots: readonly Snapshot[];
   position: number;
   language: Language;
   look?: Look;

@@ -1,7 +1,8 @@
 // Each second's calls so far, stacked against the API's rate limit.
 import { css, html, nothing, type TemplateResult } from 'lit';
+import type { Snapshot } from '../../../core/types/flow.ts';
 import { percent } from '../mechanisms/picture.ts';
-import type { SceneFrame, State } from './frame.ts';
+import type { SceneFrame } from './frame.ts';
 
 export const callsChartStyles = css`
   .scene .calls {
@@ -38,14 +39,14 @@ interface Bar {
 }
 
 /** A bar is at least a second wide. The chart ends where the recording begins to skip ahead. */
-function barsOf(snapshots: State[]): Bar[] {
+function barsOf(snapshots: Snapshot[]): Bar[] {
   const bars: Bar[] = [];
-  let start = snapshots[0] as State;
+  let start = snapshots[0] as Snapshot;
   for (const end of snapshots) {
     const width = end.at - start.at;
     if (bars[0] && width > 3 * (bars[0].until - bars[0].from)) break;
     if (width < 1000) continue;
-    const rate = (of: (state: State) => number) => ((of(end) - of(start)) * 1000) / width;
+    const rate = (of: (state: Snapshot) => number) => ((of(end) - of(start)) * 1000) / width;
     bars.push({
       from: start.at,
       until: end.at,

@@ -4,19 +4,17 @@ import type { Recording } from '../flow-answers.ts';
 import type { Units } from '../units.ts';
 import type { SceneText } from './words.en.ts';
 
-export type State = Required<Snapshot>;
-
 export interface SceneFrame {
-  snapshots: State[];
+  snapshots: Snapshot[];
   index: number;
   /** False on the stage, which has a chart of its own. */
   hasChart: boolean;
-  first: State;
-  now: State;
-  last: State;
+  first: Snapshot;
+  now: Snapshot;
+  last: Snapshot;
   setting(code: Parameter): number;
   words: SceneText;
   units: Units;
 }
 
-export const stateAt = ({ snapshots }: Pick<Recording, 'snapshots'>, position: number): State => snapshots.at(position) as State;
+export const stateAt = ({ snapshots }: Pick<Recording, 'snapshots'>, position: number): Snapshot => snapshots.at(position) as Snapshot;

@@ -1,10 +1,11 @@
 // DLQ monitoring: the DLQ filling, the on-call engineer's pager, and a timeline of waits and pages.
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
+import type { Snapshot } from '../../../core/types/flow.ts';
 import { cast } from '../../../ui/picture/cast.ts';
 import { DAY, HOUR, MAX_UNSEEN } from '../decision/topic.ts';
 import { percent } from '../mechanisms/picture.ts';
 import { envelope, pile, pileViewBox } from './envelopes.ts';
-import type { SceneFrame, State } from './frame.ts';
+import type { SceneFrame } from './frame.ts';
 
 /** The pile's columns and rows: larger envelopes, if the whole run fits them. */
 const SMALL_PILE = [6, 4] as const;
@@ -105,7 +106,7 @@ function history(frame: SceneFrame): TemplateResult {
   const { snapshots, index, first, now, last, setting, words, units } = frame;
   const past = snapshots.slice(0, index + 1);
   const length = Math.max(1, last.at - first.at);
-  const x = ({ at }: State) => (((at - first.at) * 100) / length).toFixed(2);
+  const x = ({ at }: Snapshot) => (((at - first.at) * 100) / length).toFixed(2);
   const waits = past.map((it) => `L${x(it)} ${((it.oldest_unseen * -100) / Math.max(1, last.at)).toFixed(1)}`).join('');
   const field = isPaging(setting) ? 'pages' : 'reviewed';
   const marks = past.filter((it, place) => it[field] > (past[place - 1] ?? it)[field]).map((it) => `M${x(it)} 0v-100`);

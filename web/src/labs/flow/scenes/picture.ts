@@ -7,7 +7,7 @@ import type { Recording } from '../flow-answers.ts';
 import { unitsOf } from '../units.ts';
 import { flowTexts } from '../words.en.ts';
 import { callsChartStyles } from './calls-chart.ts';
-import { type State, stateAt } from './frame.ts';
+import { stateAt } from './frame.ts';
 import { pager, pagerStyles } from './pager.ts';
 import { storm, stormStyles } from './storm.ts';
 import { sceneStyles } from './styles.ts';
@@ -38,7 +38,7 @@ export class FlowSceneElement extends LitElement {
   protected override render(): TemplateResult {
     const { recording, position, language } = this;
     return PICTURES[this.scene]({
-      snapshots: recording.snapshots as State[],
+      snapshots: recording.snapshots,
       index: position,
       hasChart: this.hasChart,
       first: stateAt(recording, 0),

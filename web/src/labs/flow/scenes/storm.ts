@@ -1,9 +1,10 @@
 // Retry storm: calls travel between the waiting retries and the API, above a chart of each second's calls.
 import { css, html, nothing, type TemplateResult } from 'lit';
+import type { Snapshot } from '../../../core/types/flow.ts';
 import { cast } from '../../../ui/picture/cast.ts';
 import { callsChart } from './calls-chart.ts';
 import { envelope, pile, pileViewBox } from './envelopes.ts';
-import type { SceneFrame, State } from './frame.ts';
+import type { SceneFrame } from './frame.ts';
 
 const COLUMNS = 7;
 const ROWS = 4;
@@ -75,7 +76,7 @@ function traffic({ snapshots, index, setting }: SceneFrame, field: 'attempts' | 
   }).join('');
 }
 
-function results({ census, late }: State, { words: { storm }, units }: SceneFrame): TemplateResult[] {
+function results({ census, late }: Snapshot, { words: { storm }, units }: SceneFrame): TemplateResult[] {
   const rows = [
     ['done', census.done - late, 'good'],
     ['late', late, 'bad'],

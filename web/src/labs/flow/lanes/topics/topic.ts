@@ -1,6 +1,8 @@
 // What the decisions on the lanes picture share: their pace, and facts that can be read in any frame.
-import type { LiveTopic, TopicRecording } from '../../decision/live-topic.ts';
-import type { Frame, Look } from '../model.ts';
+import type { Snapshot } from '../../../../core/types/flow.ts';
+import type { LiveTopic } from '../../decision/live-topic.ts';
+import type { Recording } from '../../flow-answers.ts';
+import type { Look } from '../model.ts';
 import { lanesPicture } from '../picture.ts';
 import { type LaneTopicsText, laneTopicsTexts } from './words.en.ts';
 
@@ -14,15 +16,15 @@ export function pacedTimes(...stretches: [until: number, frames: number][]): num
 }
 
 interface LanesTopic<Facts> extends Pick<LiveTopic<Facts>, 'scene' | 'decision' | 'times' | 'dials' | 'implied'> {
-  look(recording: TopicRecording): Look;
-  factsOf(frame: Frame, recording: TopicRecording): Facts;
+  look(recording: Recording): Look;
+  factsOf(frame: Snapshot, recording: Recording): Facts;
   words(text: LaneTopicsText): ReturnType<LiveTopic<Facts>['words']>;
   /** A harm that the run has by its `end` is the headline from its start. */
   headline(facts: Facts, text: LaneTopicsText, end: Facts): ReturnType<LiveTopic<Facts>['headline']>;
 }
 
 export function lanesTopic<Facts>({ factsOf, words, headline, look, ...topic }: LanesTopic<Facts>): LiveTopic<Facts> {
-  const factsAt = (recording: TopicRecording, position: number) => factsOf(recording.snapshots.at(position) as Frame, recording);
+  const factsAt = (recording: Recording, position: number) => factsOf(recording.snapshots.at(position) as Snapshot, recording);
   return {
     ...topic,
     read: (recording) => factsAt(recording, -1),
