@@ -1,9 +1,9 @@
 //! The JavaScript classes of the code checks. Both have the same methods, so one loop drives either.
 
 use bindings::{error, to_js};
+use codecheck::SourceLanguage;
 use codecheck::handler::{self, HandlerCheck};
 use codecheck::lifecycle::Check;
-use codecheck::{SourceLanguage, internal};
 use js_sys::Error;
 use wasm_bindgen::prelude::*;
 
@@ -20,13 +20,13 @@ pub fn recognize_code(file_name: Option<String>, source: &str) -> Result<JsValue
 /// The language of code that does not parse, if it is one that the checker cannot run.
 #[wasm_bindgen]
 pub fn other_code_language(source: &str) -> Option<String> {
-    internal::other_language(source).map(str::to_owned)
+    codecheck::other_language(source).map(str::to_owned)
 }
 
 /// The source without what a chat or a web page added to it. Every line keeps its number.
 #[wasm_bindgen]
 pub fn unwrapped_code(source: &str, is_python: bool) -> String {
-    internal::unwrapped_source(
+    codecheck::unwrapped_source(
         source,
         if is_python { SourceLanguage::Python } else { SourceLanguage::JavaScript },
     )
@@ -35,7 +35,7 @@ pub fn unwrapped_code(source: &str, is_python: bool) -> String {
 /// Whether the source has one of Markdown's fences.
 #[wasm_bindgen]
 pub fn has_code_fence(source: &str) -> bool {
-    internal::has_code_fence(source)
+    codecheck::has_code_fence(source)
 }
 
 /// A check of the learner's state machine.
@@ -79,13 +79,13 @@ impl LifecycleCodeCheck {
 
     /// The codes of the broken invariants, in the order in which they are shown.
     pub fn broken_invariants(&self) -> Vec<String> {
-        internal::broken_invariants(&self.0.report()).iter().map(|(it, _)| it.code().to_owned()).collect()
+        self.0.report().broken_invariants().iter().map(|(it, _)| it.code().to_owned()).collect()
     }
 
     /// The next request line about a Python file's `unittest` cases, or undefined when there is none.
     #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot pass a slice of strings")]
     pub fn unit_test_request(&self, replies: Vec<String>) -> Option<String> {
-        internal::unit_test_request(&self.0.report(), &replies).map(str::to_owned)
+        self.0.report().unit_test_request(&replies).map(str::to_owned)
     }
 
     /// The report, with the results in those requests' replies.
@@ -95,7 +95,7 @@ impl LifecycleCodeCheck {
     #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot pass a slice of strings")]
     pub fn report_with_unit_tests(&self, replies: Vec<String>) -> Result<JsValue, Error> {
         let mut report = self.0.report();
-        internal::add_unit_tests(&mut report, &replies);
+        report.add_unit_tests(&replies);
         to_js(&report)
     }
 }
@@ -144,14 +144,6 @@ impl HandlerCodeCheck {
 
     /// Call when the sandbox has stopped the code. Returns whether the check has a report nonetheless.
     pub fn finish_without_replies(&mut self) -> bool {
-        internal::finish_without_replies(&mut self.0)
-    }
-
-    /// What to change, if the report is a refusal, and otherwise null.
-    ///
-    /// # Errors
-    /// If JavaScript cannot allocate the value.
-    pub fn advice(&self) -> Result<JsValue, Error> {
-        to_js(&internal::sql_advice(&self.0))
+        self.0.finish_without_replies()
     }
 }

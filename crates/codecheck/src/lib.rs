@@ -11,17 +11,6 @@ mod pasted;
 mod recognize;
 mod sources;
 
-pub use recognize::{Recognized, STATE_MACHINE, SourceLanguage, recognize, tasks};
+pub use pasted::{has_code_fence, unwrapped_source};
+pub use recognize::{Recognized, STATE_MACHINE, SourceLanguage, other_language, recognize, tasks};
 pub use sources::{PYTHON_SET_ORDER, TaskSources, task_sources};
-
-/// For the CLI, the page and the tests. It is not released.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::handler::advice::SqlAdvice;
-    pub use crate::handler::connections::Connections;
-    pub use crate::handler::search::{finish_without_replies, sql_advice, unchecked_files};
-    pub use crate::lifecycle::ranking::broken_invariants;
-    pub use crate::lifecycle::unit_tests::{PYTHON_UNIT_TESTS, add_unit_tests, unit_test_request};
-    pub use crate::pasted::{has_code_fence, unwrapped_source};
-    pub use crate::recognize::other_language;
-}

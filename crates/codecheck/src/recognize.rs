@@ -15,7 +15,6 @@ const HEADER_LINES: usize = 20;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeSourceLanguage"))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum SourceLanguage {
     /// Python.
     Python,
@@ -28,7 +27,6 @@ pub enum SourceLanguage {
 /// What is known about a file without running it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeRecognized"))]
-#[non_exhaustive]
 pub struct Recognized {
     /// The language, from the extension or else from the source.
     pub language: Option<SourceLanguage>,

@@ -6,7 +6,6 @@ use std::sync::LazyLock;
 
 /// The source files of one task in one language.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct TaskSources {
     /// The module that answers the checker's requests.
     pub runtime: &'static str,

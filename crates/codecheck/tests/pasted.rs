@@ -1,7 +1,7 @@
 //! What a chat or a web page adds to copied code is removed, and nothing else is.
 
 use codecheck::SourceLanguage::{JavaScript, Python};
-use codecheck::internal::unwrapped_source;
+use codecheck::unwrapped_source;
 use codecheck::{task_sources, tasks};
 
 #[test]

@@ -97,7 +97,7 @@ fn code_in_a_language_that_does_not_run_is_named() {
         ("with conn:\n  (", None),
         ("", None),
     ] {
-        assert_eq!(codecheck::internal::other_language(source), language, "{source}");
+        assert_eq!(codecheck::other_language(source), language, "{source}");
     }
 }
 

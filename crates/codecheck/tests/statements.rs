@@ -1,7 +1,6 @@
 //! A refused statement's advice names the first word that the checker does not know, and what may stand there.
 
 use codecheck::handler::{HandlerCheck, HandlerProblem, HandlerReport, HandlerWorld};
-use codecheck::internal::sql_advice;
 use serde_json::json;
 
 /// The advice's code, word and expected words for a handler whose first call is this statement.
@@ -11,14 +10,13 @@ fn advice(statement: &str, driver: &str) -> Option<String> {
     let call = json!({ "op": "sql", "key": statement, "value": "null", "tx": 0, "driver": driver });
     check.reply(json!({ "calls": [call], "pending": [0], "lines": [7] }).to_string().as_bytes());
     check.requests();
-    let advice = sql_advice(&check)?;
-    assert!(matches!(
-        check.report(),
-        Some(HandlerReport::CouldNotCheck {
-            problem: HandlerProblem::UnsupportedSql { line: Some(7), .. },
-            ..
-        })
-    ));
+    let HandlerReport::CouldNotCheck { problem, .. } = check.report()? else {
+        return None;
+    };
+    let HandlerProblem::UnsupportedSql { line: Some(7), advice: Some(advice), .. } = problem else {
+        assert!(matches!(problem, HandlerProblem::SqlParameters { advice: None, .. }), "{problem:?}");
+        return None;
+    };
     Some(format!("{} {}: {}", advice.code, advice.word, advice.expected.join(" | ")))
 }
 

@@ -2,7 +2,7 @@
 
 use super::process::Process;
 use super::{Counts, Driver, MAX_WORKERS, Results};
-use codecheck::internal::Connections;
+use codecheck::handler::Connections;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;

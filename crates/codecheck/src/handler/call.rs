@@ -104,20 +104,20 @@ impl Call {
     /// Parses the statement of an SQL call.
     pub(super) fn interpret(&mut self) -> Result<(), Refusal> {
         if self.op == Operation::Sql {
-            let values = serde_json::from_str(&self.value).map_err(|_| Refusal::Parameters)?;
-            let driver = self.driver.ok_or(Refusal::Parameters)?;
+            let values = serde_json::from_str(&self.value).map_err(|_| Refusal::Parameters(None))?;
+            let driver = self.driver.ok_or(Refusal::Parameters(None))?;
             self.statement = Some(statement::parse(&self.key, &values, driver)?);
         }
         Ok(())
     }
 
-    pub(super) fn problem(&self, refusal: &Refusal, line: Option<u32>) -> HandlerProblem {
+    pub(super) fn problem(&self, refusal: Refusal, line: Option<u32>) -> HandlerProblem {
         match refusal {
-            Refusal::Unsupported(_) => {
-                HandlerProblem::UnsupportedSql { statement: one_line(&self.key), line }
+            Refusal::Unsupported(advice) => {
+                HandlerProblem::UnsupportedSql { statement: one_line(&self.key), line, advice: Some(advice) }
             }
-            Refusal::Parameters | Refusal::QuotedPlaceholder(_) => {
-                HandlerProblem::SqlParameters { statement: self.statement_with_values(), line }
+            Refusal::Parameters(advice) => {
+                HandlerProblem::SqlParameters { statement: self.statement_with_values(), line, advice }
             }
         }
     }

@@ -6,7 +6,6 @@ use serde::Serialize;
 /// A broken handler to fix, and the world that it runs in.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HandlerExercise {
     /// A stable name for links and drafts.
     pub id: &'static str,

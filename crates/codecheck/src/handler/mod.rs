@@ -4,11 +4,11 @@
 //! message and the results of the calls so far, it replays the handler from its start and reports the pending calls.
 //! Replays are cached in a tree, so a worker's state is one node and equal states merge.
 
-pub(crate) mod advice;
+mod advice;
 mod call;
 mod cause;
 mod clients;
-pub(crate) mod connections;
+mod connections;
 mod database;
 mod endless_outage;
 mod exercises;
@@ -21,12 +21,14 @@ mod repeats;
 mod replay;
 mod report;
 mod scope;
-pub(crate) mod search;
+mod search;
 mod state;
 mod statement;
 mod trace;
 mod world;
 
+pub use advice::SqlAdvice;
+pub use connections::Connections;
 pub use exercises::{EXERCISES, HandlerExercise, exercise};
 pub(crate) use exercises::{INBOX_SQL, all_exercises};
 pub use report::{

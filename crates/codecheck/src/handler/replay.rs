@@ -69,9 +69,6 @@ pub(super) struct Replay {
     /// The line that reads the `rowcount` of a closed psycopg cursor.
     #[serde(rename = "closedRowcountLine")]
     pub(super) closed_rowcount_line: Option<u32>,
-    /// What to change, if the problem is a refusal.
-    #[serde(skip)]
-    pub(super) advice: Option<SqlAdvice>,
     /// The calls that the runtime answered itself, in order, each with the JSON of its status and value.
     #[serde(default)]
     guesses: Vec<(usize, String)>,
@@ -313,12 +310,9 @@ impl ReplayTree {
         // Whatever the handler did next, it did without this statement's real result.
         if let Some((call, refusal)) = refused {
             replay.guesses.clear();
-            replay.problem = Some(replay.calls[call].problem(&refusal, replay.lines[call]));
-            if let Refusal::Unsupported(advice) | Refusal::QuotedPlaceholder(advice) = refusal {
-                replay.advice = Some(advice);
-            }
-        } else if let Some(HandlerProblem::UnsupportedSql { statement, .. }) = &replay.problem {
-            replay.advice = Some(SqlAdvice::for_driver(statement));
+            replay.problem = Some(replay.calls[call].problem(refusal, replay.lines[call]));
+        } else if let Some(HandlerProblem::UnsupportedSql { statement, advice, .. }) = &mut replay.problem {
+            *advice = Some(SqlAdvice::for_driver(statement));
         }
         let has_guessed = self.is_in_endless_outage(node) && !replay.guesses.is_empty();
         self.replays.push(if has_guessed { Rc::new(replay).after_guesses(0) } else { replay });

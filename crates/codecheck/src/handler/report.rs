@@ -1,12 +1,12 @@
 //! The result of a handler check: verdict, counterexamples and bounds.
 
+use super::SqlAdvice;
 use serde::{Deserialize, Serialize};
 
 /// The result of a finished check.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(tag = "verdict", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HandlerReport {
     /// No run within the bounds breaks an invariant.
     Passed {
@@ -32,7 +32,6 @@ pub enum HandlerReport {
 /// The limits within which a pass holds.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HandlerBounds {
     /// The scopes that were searched exhaustively.
     pub scopes: Vec<HandlerScope>,
@@ -67,7 +66,6 @@ pub struct HandlerBounds {
 /// A transaction that has not ended when its handler has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HandlerLeftTransaction {
     /// Whether an error has aborted it. Otherwise it is open.
     pub aborted: bool,
@@ -79,7 +77,6 @@ pub struct HandlerLeftTransaction {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HandlerSituation {
     /// One crash, or one duplicate from the producer.
     CrashOrDuplicate,
@@ -94,7 +91,6 @@ pub enum HandlerSituation {
 /// The size of one exhaustive search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HandlerScope {
     /// Distinct messages in the queue.
     pub messages: usize,
@@ -106,7 +102,6 @@ pub struct HandlerScope {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HandlerVariant {
     /// The messages differ only in their business ID.
     SameFields,
@@ -125,7 +120,6 @@ pub enum HandlerVariant {
 /// One exhaustive search of a variant.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HandlerVariantScope {
     /// How it differs from the main scopes.
     pub variant: HandlerVariant,
@@ -136,7 +130,6 @@ pub struct HandlerVariantScope {
 /// How far a check has got.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HandlerProgress {
     /// Finished phases.
     pub done: usize,
@@ -149,7 +142,6 @@ pub struct HandlerProgress {
 /// A run that breaks an invariant.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HandlerCounterexample {
     /// What went wrong.
     pub violation: HandlerViolation,
@@ -187,7 +179,6 @@ pub struct HandlerCounterexample {
 /// An amount at the end of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HandlerMoney {
     /// A refund ID, or the key of a balance row.
     pub subject: String,
@@ -201,7 +192,6 @@ pub struct HandlerMoney {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HandlerViolation {
     /// A message took effect more than once.
     Duplicated,
@@ -229,7 +219,6 @@ pub enum HandlerViolation {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HandlerFault {
     /// The worker crashes. Its open transactions roll back.
     Crash,
@@ -254,7 +243,6 @@ pub enum HandlerFault {
 /// One row of a sequence diagram.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HandlerStep {
     /// The worker involved: 0 or 1.
     pub worker: Option<usize>,
@@ -289,7 +277,6 @@ pub struct HandlerStep {
 /// Calls that a handler makes again and again. Their arguments and results can differ, as a growing delay does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HandlerRepeat {
     /// The steps of one attempt.
     pub steps: usize,
@@ -300,7 +287,6 @@ pub struct HandlerRepeat {
 /// An exception that a handler throws on purpose.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HandlerThrow {
     /// The error's name and message.
     pub message: String,
@@ -312,7 +298,6 @@ pub struct HandlerThrow {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HandlerService {
     /// The message broker.
     Broker,
@@ -326,7 +311,6 @@ pub enum HandlerService {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HandlerEvent {
     /// The broker delivers a message to a worker.
     Deliver {
@@ -388,7 +372,6 @@ pub enum HandlerEvent {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HandlerProblem {
     /// The code has a bug, such as an undefined name or an invalid argument.
     Exception {
@@ -429,6 +412,9 @@ pub enum HandlerProblem {
         statement: String,
         /// Its line in the learner's code.
         line: Option<u32>,
+        /// What to change. The checker adds it, and a runtime cannot.
+        #[serde(skip_deserializing)]
+        advice: Option<SqlAdvice>,
     },
     /// A statement's values do not fit its placeholders or its columns.
     SqlParameters {
@@ -436,5 +422,8 @@ pub enum HandlerProblem {
         statement: String,
         /// Its line in the learner's code.
         line: Option<u32>,
+        /// What to change, if a placeholder is inside a string.
+        #[serde(skip_deserializing)]
+        advice: Option<SqlAdvice>,
     },
 }

@@ -1,6 +1,5 @@
 //! A breadth-first search that pauses whenever it needs replays from the runtime.
 
-use super::advice::SqlAdvice;
 use super::cause::Cause;
 use super::clients::{self, ClientMistake};
 use super::endless_outage::{EndlessOutages, Progress};
@@ -66,24 +65,6 @@ pub struct HandlerCheck {
     /// The result of the search. It stands unless an endless outage has a finding.
     pass: Option<HandlerReport>,
     report: Option<HandlerReport>,
-    advice: Option<SqlAdvice>,
-}
-
-/// What to change, if the check ended with a statement that it refused. [`HandlerProblem`] is released, so it cannot hold this.
-pub fn sql_advice(check: &HandlerCheck) -> Option<&SqlAdvice> {
-    check.advice.as_ref()
-}
-
-/// The files whose variables all workers shared, because the host cannot reload them.
-pub fn unchecked_files(check: &HandlerCheck) -> Vec<String> {
-    check.tree.unchecked_files().into_iter().cloned().collect()
-}
-
-/// Call when the host has had to stop the code. In an endless outage, that is a limit like any other, and the check passes.
-/// Returns whether the check has a report.
-pub fn finish_without_replies(check: &mut HandlerCheck) -> bool {
-    check.report = check.report.take().or(check.pass.take());
-    check.report.is_some()
 }
 
 impl HandlerCheck {
@@ -108,7 +89,6 @@ impl HandlerCheck {
             endless_outages: EndlessOutages::default(),
             pass: None,
             report: None,
-            advice: None,
         };
         check.start_scope();
         check
@@ -139,10 +119,17 @@ impl HandlerCheck {
             Err(HandlerProblem::InvalidReply)
         };
         if let Err(problem) = recorded
-            && !finish_without_replies(self)
+            && !self.finish_without_replies()
         {
             self.report = Some(HandlerReport::CouldNotCheck { problem, steps: Vec::new() });
         }
+    }
+
+    /// Call when the host has had to stop the code. In an endless outage, that is a limit like any other, and the check passes.
+    /// Returns whether the check has a report.
+    pub fn finish_without_replies(&mut self) -> bool {
+        self.report = self.report.take().or(self.pass.take());
+        self.report.is_some()
     }
 
     /// How far the check has got.
@@ -158,6 +145,11 @@ impl HandlerCheck {
     /// The result, once the check has finished.
     pub fn report(&self) -> Option<&HandlerReport> {
         self.report.as_ref()
+    }
+
+    /// The files whose variables all workers shared, because the host cannot reload them.
+    pub fn unchecked_files(&self) -> Vec<String> {
+        self.tree.unchecked_files().into_iter().cloned().collect()
     }
 
     fn start_scope(&mut self) {
@@ -244,9 +236,7 @@ impl HandlerCheck {
 
     fn visit(&mut self, Candidate { mut state, path, fault }: Candidate) {
         let mut replays = state.running().map(|(_, delivery)| self.tree.replay(delivery.node));
-        if let Some((problem, advice)) = replays.find_map(|it| Some((it.problem.clone()?, it.advice.clone())))
-        {
-            self.advice = advice;
+        if let Some(problem) = replays.find_map(|it| it.problem.clone()) {
             self.report = Some(HandlerReport::CouldNotCheck { problem, steps: self.steps(path) });
             return;
         }

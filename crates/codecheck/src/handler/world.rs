@@ -11,7 +11,6 @@ pub(super) const MAX_DELIVERIES: u8 = 3;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HandlerWorld {
     /// A refund through a provider that keeps idempotency keys forever.
     Provider,

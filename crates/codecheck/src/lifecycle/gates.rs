@@ -35,7 +35,6 @@ const GATES: [(&str, &[&str]); 3] = [
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeGateStatus"))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum GateStatus {
     /// No call that had to be refused at this gate got that far.
     NotReached,
@@ -52,7 +51,6 @@ pub enum GateStatus {
 /// The result for one gate of one function.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeGateResult"))]
-#[non_exhaustive]
 pub struct GateResult {
     /// `receive_cycle`, `redrive` or `consume`.
     pub function: &'static str,

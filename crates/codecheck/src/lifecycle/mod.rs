@@ -7,13 +7,13 @@ mod course;
 mod invariants;
 mod gates;
 mod graph;
-pub(crate) mod ranking;
+mod ranking;
 mod counterexample;
 mod replay;
 mod evidence;
 mod check;
 mod report;
-pub(crate) mod unit_tests;
+mod unit_tests;
 
 pub use check::Check;
 pub use gates::{GateResult, GateStatus};
@@ -21,7 +21,7 @@ pub use report::{
     BodyEdit, Bounds, CheckError, Counterexample, ErrorCode, FieldDifference, Invariant, InvariantResult,
     Note, Outcome, Progress, Record, Report, Status, Step, StepAction, Verdict,
 };
-pub use unit_tests::{UnitTest, UnitTests};
+pub use unit_tests::{PYTHON_UNIT_TESTS, UnitTest, UnitTests};
 
 /// The version of the JSON-lines protocol, which `docs/reference/check-protocol.md` describes.
 pub const PROTOCOL_VERSION: u32 = 1;

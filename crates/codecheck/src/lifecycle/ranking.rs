@@ -1,15 +1,7 @@
 //! The order in which failing runs are shown.
 
 use super::gates::is_refusal;
-use super::report::{Counterexample, Invariant, Outcome, Report};
-
-/// The invariants that a run breaks, each with that run, in the order in which they are shown.
-pub fn broken_invariants(report: &Report) -> Vec<(Invariant, &Counterexample)> {
-    let mut broken: Vec<_> =
-        report.invariants.iter().filter_map(|it| Some((it.invariant, it.counterexample.as_ref()?))).collect();
-    broken.sort_by_key(|(_, run)| Rank::of(run));
-    broken
-}
+use super::report::{Counterexample, Outcome};
 
 /// The lowest rank comes first: the shortest run, and of equally short ones, one that lets a message through.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

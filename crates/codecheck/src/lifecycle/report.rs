@@ -1,12 +1,11 @@
 //! The result of a lifecycle check. Text that came from the checked program is untrusted.
 
-use super::ranking::broken_invariants;
+use super::ranking::Rank;
 use serde::Serialize;
 
 /// The result of a check.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeReport"))]
-#[non_exhaustive]
 pub struct Report {
     /// The most severe finding.
     pub verdict: Verdict,
@@ -31,9 +30,20 @@ pub struct Report {
 }
 
 impl Report {
+    /// The invariants that a run breaks, each with that run, in the order in which they are shown.
+    pub fn broken_invariants(&self) -> Vec<(Invariant, &Counterexample)> {
+        let mut broken: Vec<_> = self
+            .invariants
+            .iter()
+            .filter_map(|it| Some((it.invariant, it.counterexample.as_ref()?)))
+            .collect();
+        broken.sort_by_key(|(_, run)| Rank::of(run));
+        broken
+    }
+
     /// The shortest run that breaks an invariant, or else the shortest that differs from the course.
     pub fn shortest(&self) -> Option<&Counterexample> {
-        broken_invariants(self).first().map(|&(_, run)| run).or(self.difference.as_ref())
+        self.broken_invariants().first().map(|&(_, run)| run).or(self.difference.as_ref())
     }
 }
 
@@ -56,7 +66,6 @@ pub enum Verdict {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeInvariant"))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Invariant {
     /// A cycle stays within the receive budget.
     ReceiveBudget,
@@ -144,7 +153,6 @@ pub enum Status {
 /// The result for one invariant.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeInvariantResult"))]
-#[non_exhaustive]
 pub struct InvariantResult {
     /// The invariant.
     pub invariant: Invariant,
@@ -157,7 +165,6 @@ pub struct InvariantResult {
 /// A run whose last step fails.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeCounterexample"))]
-#[non_exhaustive]
 pub struct Counterexample {
     /// The new record. The clock starts at its `created_at`.
     pub start: Record,
@@ -175,7 +182,6 @@ pub struct Counterexample {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeNote"))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Note {
     /// The code starts with its own example, and was checked with the course's instead.
     OwnExample,
@@ -208,7 +214,6 @@ impl Note {
 /// A change to one key of the stored body.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeBodyEdit"))]
-#[non_exhaustive]
 pub struct BodyEdit {
     /// The keys that lead to the value, outermost first.
     pub path: Vec<String>,
@@ -219,7 +224,6 @@ pub struct BodyEdit {
 /// One step of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeStep"))]
-#[non_exhaustive]
 pub struct Step {
     /// What happens.
     pub action: StepAction,
@@ -292,7 +296,6 @@ pub enum StepAction {
 /// The result of a step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeOutcome"))]
-#[non_exhaustive]
 pub struct Outcome {
     /// The return value, if there is one. A value other than a string is given as JSON text.
     pub answer: Option<String>,
@@ -303,7 +306,6 @@ pub struct Outcome {
 /// The course's `Record`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeRecord"))]
-#[non_exhaustive]
 pub struct Record {
     /// The current operation ID.
     pub operation_id: String,
@@ -332,7 +334,6 @@ pub struct Record {
 /// A value that differs from the course's.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeFieldDifference"))]
-#[non_exhaustive]
 pub struct FieldDifference {
     /// `answer`, a field of [`Record`], `now`, `supported`, `in_quarantine`, `quarantine_added`, `shared_record` or
     /// `shared_quarantine`.
@@ -346,7 +347,6 @@ pub struct FieldDifference {
 /// Why the code could not be checked.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeError"))]
-#[non_exhaustive]
 pub struct CheckError {
     /// The kind of failure.
     pub code: ErrorCode,
@@ -362,7 +362,6 @@ pub struct CheckError {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeErrorCode"))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum ErrorCode {
     /// The code does not parse.
     SyntaxError,
@@ -419,7 +418,6 @@ impl ErrorCode {
 /// How far a check has come.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeProgress"))]
-#[non_exhaustive]
 pub struct Progress {
     /// The states discovered.
     pub states: u32,
@@ -434,7 +432,6 @@ pub struct Progress {
 /// The limits of the search.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeBounds"))]
-#[non_exhaustive]
 pub struct Bounds {
     /// Receives per cycle.
     pub receive_budget: u32,

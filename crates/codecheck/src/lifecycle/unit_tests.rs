@@ -13,7 +13,6 @@ const REQUESTS: [&str; 2] = [r#"{"unit_tests":"list"}"#, r#"{"unit_tests":"run"}
 /// The `unittest` cases of a file, and where it imports `Demo` from.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeUnitTests"))]
-#[non_exhaustive]
 pub struct UnitTests {
     /// The module that the file imports `Demo` from. Only then do the cases affect the verdict.
     pub demo_module: Option<String>,
@@ -26,7 +25,6 @@ pub struct UnitTests {
 /// One `unittest` case.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CodeUnitTest"))]
-#[non_exhaustive]
 pub struct UnitTest {
     /// Its class and method.
     pub name: String,
@@ -53,48 +51,50 @@ struct CaseReply {
     line: Option<u32>,
 }
 
-/// The next request line for a Python file, given the replies to the earlier ones. `None` if there is no more to ask.
-pub fn unit_test_request(report: &Report, replies: &[String]) -> Option<&'static str> {
-    let has_cases =
-        |reply: &String| serde_json::from_str(reply).is_ok_and(|it: Listing| !it.names.is_empty());
-    let is_due = report.error.is_none() && replies.first().is_none_or(has_cases);
-    REQUESTS.get(replies.len()).copied().filter(|_| is_due)
-}
+impl Report {
+    /// The next request line for a Python file, given the replies to the earlier ones. `None` if there is no more to ask.
+    pub fn unit_test_request(&self, replies: &[String]) -> Option<&'static str> {
+        let has_cases =
+            |reply: &String| serde_json::from_str(reply).is_ok_and(|it: Listing| !it.names.is_empty());
+        let is_due = self.error.is_none() && replies.first().is_none_or(has_cases);
+        REQUESTS.get(replies.len()).copied().filter(|_| is_due)
+    }
 
-/// Adds the cases to a report. A reply that is missing or unreadable leaves them unfinished, which is never a pass.
-pub fn add_unit_tests(report: &mut Report, replies: &[String]) {
-    if report.error.is_some() {
-        return;
+    /// Adds the cases to the report. A reply that is missing or unreadable leaves them unfinished, which is never a pass.
+    pub fn add_unit_tests(&mut self, replies: &[String]) {
+        if self.error.is_some() {
+            return;
+        }
+        let Some(Listing { demo_module, demo_file, names }) =
+            replies.first().and_then(|it| serde_json::from_str(it).ok())
+        else {
+            return self.leave_tests_unfinished();
+        };
+        if demo_module.is_none() && names.is_empty() {
+            return;
+        }
+        let results: Vec<CaseReply> =
+            replies.get(1).and_then(|it| serde_json::from_str(it).ok()).unwrap_or_default();
+        let case = |(name, CaseReply { result, message, line })| {
+            let result =
+                ["passed", "failed", "skipped"].into_iter().find(|it| *it == result).unwrap_or("unfinished");
+            UnitTest { name, result, message, line }
+        };
+        let results = results.into_iter().chain(std::iter::repeat_with(CaseReply::default));
+        let cases: Vec<_> = names.into_iter().zip(results).map(case).collect();
+        let has = |result| demo_module.is_some() && cases.iter().any(|it| it.result == result);
+        if has("failed") && self.verdict == Verdict::Passes {
+            self.verdict = Verdict::Differs;
+        } else if has("unfinished") {
+            self.leave_tests_unfinished();
+        }
+        self.unit_tests = Some(UnitTests { demo_module, demo_file, cases });
     }
-    let Some(Listing { demo_module, demo_file, names }) =
-        replies.first().and_then(|it| serde_json::from_str(it).ok())
-    else {
-        return leave_unfinished(report);
-    };
-    if demo_module.is_none() && names.is_empty() {
-        return;
-    }
-    let results: Vec<CaseReply> =
-        replies.get(1).and_then(|it| serde_json::from_str(it).ok()).unwrap_or_default();
-    let case = |(name, CaseReply { result, message, line })| {
-        let result =
-            ["passed", "failed", "skipped"].into_iter().find(|it| *it == result).unwrap_or("unfinished");
-        UnitTest { name, result, message, line }
-    };
-    let results = results.into_iter().chain(std::iter::repeat_with(CaseReply::default));
-    let cases: Vec<_> = names.into_iter().zip(results).map(case).collect();
-    let has = |result| demo_module.is_some() && cases.iter().any(|it| it.result == result);
-    if has("failed") && report.verdict == Verdict::Passes {
-        report.verdict = Verdict::Differs;
-    } else if has("unfinished") {
-        leave_unfinished(report);
-    }
-    report.unit_tests = Some(UnitTests { demo_module, demo_file, cases });
-}
 
-fn leave_unfinished(report: &mut Report) {
-    if report.verdict == Verdict::Passes {
-        report.verdict = Verdict::CouldNotCheck;
-        report.error = Some(*protocol::error(ErrorCode::UnfinishedTests, "", None));
+    fn leave_tests_unfinished(&mut self) {
+        if self.verdict == Verdict::Passes {
+            self.verdict = Verdict::CouldNotCheck;
+            self.error = Some(*protocol::error(ErrorCode::UnfinishedTests, "", None));
+        }
     }
 }

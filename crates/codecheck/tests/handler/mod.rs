@@ -39,7 +39,7 @@ fn summary(report: &HandlerReport) -> Vec<String> {
             .iter()
             .map(|run| format!("{:?} {:?} {}", run.violation, run.faults, run.steps.len()))
             .collect(),
-        _ => vec![json!(report)["problem"]["kind"].as_str().unwrap().into()],
+        HandlerReport::CouldNotCheck { problem, .. } => vec![json!(problem)["kind"].as_str().unwrap().into()],
     }
 }
 

@@ -3,16 +3,14 @@
 use super::handler::{self, HandlerText, code};
 use super::{Document, JSON_VERSION, SHARED, Subject, text};
 use crate::{Color, Options, printable};
-use codecheck::SourceLanguage;
-use codecheck::handler::{HandlerBounds, HandlerCheck, HandlerCounterexample, HandlerReport, HandlerStep};
-use codecheck::internal::{SqlAdvice, has_code_fence, sql_advice, unchecked_files};
+use codecheck::handler::{HandlerBounds, HandlerCounterexample, HandlerReport, HandlerStep};
 use codecheck::lifecycle::{ErrorCode, Report, Verdict};
+use codecheck::{SourceLanguage, has_code_fence};
 use scanner::Input;
 use serde::Serialize;
 
 /// What checking one file, or one command, found.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct FileResult {
     /// The path or the command line.
     pub name: String,
@@ -28,22 +26,12 @@ pub struct FileResult {
     pub handler: Option<HandlerReport>,
     /// Why the host refused the file or ended the check. For people, it replaces a lifecycle report's error.
     pub error: Option<FileError>,
-    /// What to change, if the handler's report is a refusal.
-    advice: Option<SqlAdvice>,
     /// The files that a handler imports, and whose variables all workers shared.
-    unchecked_files: Vec<String>,
-}
-
-/// Stores a finished check's report, with what the report itself cannot hold.
-pub fn set_handler_result(file: &mut FileResult, check: &HandlerCheck) {
-    file.handler = check.report().cloned();
-    file.advice = sql_advice(check).cloned();
-    file.unchecked_files = unchecked_files(check);
+    pub unchecked_files: Vec<String>,
 }
 
 /// Why a file could not be checked.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[non_exhaustive]
 pub struct FileError {
     /// A stable code.
     pub code: String,
@@ -104,7 +92,7 @@ impl FileResult {
 
     pub(super) fn counterexamples(&self) -> &[HandlerCounterexample] {
         match &self.handler {
-            Some(HandlerReport::Failed { counterexamples, .. }) => counterexamples,
+            Some(HandlerReport::Failed { counterexamples }) => counterexamples,
             _ => &[],
         }
     }
@@ -121,12 +109,7 @@ impl FileResult {
             error.clone()
         } else if let Some(HandlerReport::CouldNotCheck { problem, .. }) = &self.handler {
             let (detail, line) = handler::location(problem);
-            FileError::new(
-                &code(problem),
-                &HandlerText(options).problem(problem, self.advice.as_ref()),
-                detail,
-                line,
-            )
+            FileError::new(&code(problem), &HandlerText(options).problem(problem), detail, line)
         } else {
             let error = self.lifecycle.as_ref()?.error.as_ref()?;
             FileError::new(error.code.code(), "", &error.detail, error.line)
@@ -169,9 +152,9 @@ impl FileResult {
             };
         }
         let (bounds, steps) = match &self.handler {
-            Some(HandlerReport::Passed { bounds, held, .. }) => (Some(bounds), held.as_deref()),
+            Some(HandlerReport::Passed { bounds, held }) => (Some(bounds), held.as_deref()),
             Some(HandlerReport::CouldNotCheck { steps, .. }) => (None, Some(&steps[..])),
-            _ => (None, None),
+            Some(HandlerReport::Failed { .. }) | None => (None, None),
         };
         FileDocument::Other {
             version: JSON_VERSION,
@@ -199,7 +182,7 @@ impl FileResult {
         } else {
             let text = HandlerText(options);
             if let Some(report) = &self.handler {
-                paragraphs.extend(text.paragraphs(report, self.advice.as_ref(), self.input()));
+                paragraphs.extend(text.paragraphs(report, self.input()));
                 paragraphs.extend((self.task == Some("agent-tool")).then(|| text.agent_note(report)));
             }
             paragraphs.extend(self.unchecked_files_note(options).map(|it| options.paint(Color::Yellow, &it)));

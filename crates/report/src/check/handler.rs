@@ -6,7 +6,6 @@ use codecheck::handler::{
     HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerProblem, HandlerReport,
     HandlerScope, HandlerStep,
 };
-use codecheck::internal::SqlAdvice;
 use scanner::Input;
 use serde::Serialize;
 use serde_json::Value;
@@ -30,7 +29,14 @@ pub(super) fn location(problem: &HandlerProblem) -> (&str, Option<u32>) {
         HandlerProblem::Unsupported { line, .. }
         | HandlerProblem::UnsupportedSql { line, .. }
         | HandlerProblem::SqlParameters { line, .. } => ("", *line),
-        _ => ("", None),
+        HandlerProblem::NoHandler
+        | HandlerProblem::ForeignPromise
+        | HandlerProblem::Nondeterministic
+        | HandlerProblem::SharedState
+        | HandlerProblem::TooManyCalls { .. }
+        | HandlerProblem::TooManyStates
+        | HandlerProblem::InvalidReply
+        | HandlerProblem::NoSqlHandler => ("", None),
     }
 }
 
@@ -76,10 +82,9 @@ impl HandlerText {
         }
     }
 
-    pub(super) fn problem(&self, problem: &HandlerProblem, advice: Option<&SqlAdvice>) -> String {
-        if let HandlerProblem::UnsupportedSql { statement, .. }
-        | HandlerProblem::SqlParameters { statement, .. } = problem
-            && let Some(advice) = advice
+    pub(super) fn problem(&self, problem: &HandlerProblem) -> String {
+        if let HandlerProblem::UnsupportedSql { statement, advice: Some(advice), .. }
+        | HandlerProblem::SqlParameters { statement, advice: Some(advice), .. } = problem
         {
             let (statement, word, expected) =
                 (printable(statement), printable(&advice.word), advice.expected.join(" | "));
@@ -106,14 +111,9 @@ impl HandlerText {
     }
 
     /// Everything but the verdict.
-    pub(super) fn paragraphs(
-        &self,
-        report: &HandlerReport,
-        advice: Option<&SqlAdvice>,
-        source: Input<'_>,
-    ) -> Vec<String> {
+    pub(super) fn paragraphs(&self, report: &HandlerReport, source: Input<'_>) -> Vec<String> {
         match report {
-            HandlerReport::Passed { bounds, held, .. } => {
+            HandlerReport::Passed { bounds, held } => {
                 let held = held.as_ref().map(|_| self.message("held", &[]));
                 let left_transaction = bounds.left_transaction.map(|it| {
                     let key = if it.aborted { "left_transaction.aborted" } else { "left_transaction.open" };
@@ -126,16 +126,14 @@ impl HandlerText {
                     .chain(left_transaction)
                     .collect()
             }
-            HandlerReport::Failed { counterexamples, .. } => self.failure(counterexamples),
-            HandlerReport::CouldNotCheck { problem, steps, .. } => {
+            HandlerReport::Failed { counterexamples } => self.failure(counterexamples),
+            HandlerReport::CouldNotCheck { problem, steps } => {
                 let (detail, line) = location(problem);
-                let error =
-                    error(&code(problem), &self.problem(problem, advice), detail, line, source, self.0);
+                let error = error(&code(problem), &self.problem(problem), detail, line, source, self.0);
                 let run = (!steps.is_empty())
                     .then(|| format!("{}\n{}", self.message("run_to_error", &[]), self.run(steps)));
                 [error].into_iter().chain(run).collect()
             }
-            _ => Vec::new(),
         }
     }
 
@@ -198,12 +196,12 @@ impl HandlerText {
                 (None, service) => service.map(|it| self.describe("services", &it)).unwrap_or_default(),
             };
             let event = match &step.event {
-                HandlerEvent::Call { name, args, result, line: at, .. } => {
+                HandlerEvent::Call { name, args, result, line: at } => {
                     let result =
                         result.as_ref().map(|it| format!("  →  {}", self.0.display(it))).unwrap_or_default();
                     format!("{}{result}{}", call(name, args), line(*at))
                 }
-                HandlerEvent::Blocked { name, args, line: at, .. } => {
+                HandlerEvent::Blocked { name, args, line: at } => {
                     format!("{} {}{}", call(name, args), self.message("events.blocked", &[]), line(*at))
                 }
                 other => self.describe("events", other),

@@ -12,12 +12,6 @@ pub use rows::{write_file, write_rows};
 pub use syntax::Syntax;
 pub use unit_test::{JAVASCRIPT_LOADER, unit_test};
 
-/// For the CLI. It is not released.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::file::set_handler_result;
-}
-
 use crate::{Catalog, Format, Options, write_json};
 use codecheck::lifecycle::{Counterexample, Report};
 use scanner::Input;

@@ -4,8 +4,7 @@ use super::file::{FileDocument, FileResult};
 use super::handler::{HandlerText, code};
 use super::{JSON_VERSION, SHARED};
 use crate::{Catalog, Color, CsvWriter, Format, Options, Table, printable, write_json};
-use codecheck::internal::broken_invariants;
-use codecheck::lifecycle::Verdict;
+use codecheck::lifecycle::{Report, Verdict};
 use serde::Serialize;
 use std::io::{self, Write};
 
@@ -69,7 +68,8 @@ struct Reason {
 
 impl Reason {
     fn of(result: &FileResult, options: Options) -> Self {
-        let broken = result.lifecycle.iter().flat_map(broken_invariants).map(|(it, _)| it.code()).next();
+        let broken =
+            result.lifecycle.iter().flat_map(Report::broken_invariants).map(|(it, _)| it.code()).next();
         let difference = result
             .lifecycle
             .as_ref()

@@ -7,7 +7,6 @@ use std::sync::LazyLock;
 
 /// A programming language that has an adapter.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Syntax {
     /// The course's `Demo` class.
     Python,

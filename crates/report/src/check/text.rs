@@ -3,7 +3,6 @@
 use super::handler::HandlerText;
 use super::{MESSAGES, SHARED, Subject, Syntax};
 use crate::{Color, Excerpt, Options, Table, printable};
-use codecheck::internal::broken_invariants;
 use codecheck::lifecycle::{CheckError, Counterexample, Report, Status, Step, UnitTests, Verdict};
 use std::fmt::Display;
 
@@ -44,7 +43,7 @@ impl Text<'_> {
     }
 
     fn invariants(&mut self, report: &Report) {
-        let broken: Vec<_> = (broken_invariants(report).into_iter())
+        let broken: Vec<_> = (report.broken_invariants().into_iter())
             .map(|(invariant, run)| (self.shared("invariants", invariant.code()), run))
             .collect();
         let [(invariant, run), others @ ..] = &broken[..] else { return };

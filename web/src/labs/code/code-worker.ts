@@ -3,7 +3,6 @@ import wasm from 'core:code';
 import init, * as core from 'bindings/code.js';
 import { pause } from '../../core/pause.ts';
 import type { CodeInvariant, CodeReport } from '../../core/types/code.ts';
-import type { SqlAdvice } from '../../core/types/code-handler.ts';
 import { expose } from '../../core/worker-replies.ts';
 import { SandboxConnection } from './sandbox/connection.ts';
 import { isSyntaxError, SandboxError, type SandboxFailure } from './sandbox/failure.ts';
@@ -35,8 +34,7 @@ export type ProgressMessage = { run: number; progress: unknown } | { loaded: num
 /** `broken` is in the core's order, which starts with the run to show first. */
 export type LifecycleReport = CodeReport & { broken: CodeInvariant[] };
 
-export type Outcome<Report> =
-  { kind: 'report'; report: Report; advice?: SqlAdvice | null } | { kind: 'failure'; failure: SandboxFailure } | { kind: 'cancelled' };
+export type Outcome<Report> = { kind: 'report'; report: Report } | { kind: 'failure'; failure: SandboxFailure } | { kind: 'cancelled' };
 
 const PROGRESS_INTERVAL_MS = 100;
 
@@ -130,7 +128,7 @@ async function search(request: SandboxedCheck, signal: AbortSignal): Promise<Out
       postMessage({ run, progress: check.progress() } satisfies ProgressMessage);
       progressDue = performance.now() + PROGRESS_INTERVAL_MS;
     }
-    if (check instanceof core.HandlerCodeCheck) return { kind: 'report', report: check.report(), advice: check.advice() };
+    if (check instanceof core.HandlerCodeCheck) return { kind: 'report', report: check.report() };
     const report: CodeReport = request.sandbox === 'python' ? await reportWithUnitTests(check, sandbox) : check.report();
     return { kind: 'report', report: { ...report, broken: check.broken_invariants() } };
   } finally {

@@ -14,7 +14,7 @@ export interface Draft {
   previous?: string | undefined;
 }
 
-/** JavaScript drafts were released under the task's name alone. */
+/** JavaScript drafts are stored under the task's name alone. */
 const fieldOf = (task: TaskName, language: CodeLanguage): string => (language === 'javascript' ? task : `${task}.${language}`);
 
 export class Drafts {

@@ -18,7 +18,7 @@ export interface CodeLink {
   source?: string | undefined;
 }
 
-/** Null if the source does not fit. JavaScript keeps the forms that older releases can open. */
+/** Null if the source does not fit. A link has the lowest version that can express it, which is 1 for JavaScript. */
 export function writeLink({ task, language = 'javascript', source }: CodeLink): string | null {
   const versionTwo = language === 'javascript' ? undefined : `2.code.${task}.${language}`;
   if (source === undefined) return versionTwo ?? task;

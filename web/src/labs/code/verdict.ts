@@ -68,14 +68,14 @@ function refusal(statement: string, { code, word, expected }: SqlAdvice, words: 
   return filled(templates[code] ?? words.handler.problems.unsupported_sql, { statement, word, expected: expected.join(' | ') });
 }
 
-function ofProblem(problem: HandlerProblem, advice: SqlAdvice | null | undefined, words: CodeWords): Verdict {
+function ofProblem(problem: HandlerProblem, words: CodeWords): Verdict {
   const { problems } = words.handler;
   if (problem.kind === 'exception')
     return couldNotCheck(words, adviceFor(problem.message, words) ?? problems.exception, problem.line, problem.message);
   if (problem.kind === 'unsupported') return couldNotCheck(words, problems.unsupported(problem.name), problem.line);
   if ('statement' in problem) {
     // The line comes first, because a long statement can push the rest out of a low window.
-    const { statement } = problem;
+    const { statement, advice } = problem;
     const message = advice ? refusal(statement, advice, words) : filled(problems[problem.kind], { statement });
     return couldNotCheck(words, '', problem.line, message);
   }
@@ -89,7 +89,7 @@ export function causeOf({ cause, line }: HandlerCounterexample, { handler }: Cod
   return sentence && handler.atLine(line, sentence);
 }
 
-function ofHandler(report: HandlerReport, advice: SqlAdvice | null | undefined, words: CodeWords): Verdict {
+function ofHandler(report: HandlerReport, words: CodeWords): Verdict {
   switch (report.verdict) {
     case 'passed': {
       const left = report.bounds.left_transaction;
@@ -102,7 +102,7 @@ function ofHandler(report: HandlerReport, advice: SqlAdvice | null | undefined, 
       return { kind: 'failed', title: words.messages.verdicts.breaks_invariant, detail: [...sentences].join(' '), line };
     }
     case 'could_not_check':
-      return ofProblem(report.problem, advice, words);
+      return ofProblem(report.problem, words);
   }
 }
 
@@ -125,8 +125,6 @@ export function verdictOf(outcome: CheckOutcome | undefined, language: Language,
     case 'failure':
       return { ...couldNotCheck(words, describeFailure(outcome.failure, language)), line: outcome.failure.line };
     case 'report':
-      return isLifecycleReport(outcome.report)
-        ? ofLifecycle(outcome.report, words, changes)
-        : ofHandler(outcome.report, outcome.advice, words);
+      return isLifecycleReport(outcome.report) ? ofLifecycle(outcome.report, words, changes) : ofHandler(outcome.report, words);
   }
 }

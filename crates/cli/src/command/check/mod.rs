@@ -17,7 +17,6 @@ use std::time::Duration;
 
 pub(super) static COMMAND: Subcommand = Subcommand {
     name: "check",
-    aliases: &[],
     messages: Catalog::new(
         include_str!("../../../messages/check.en.json"),
         include_str!("../../../messages/check.th.json"),
@@ -109,8 +108,7 @@ impl Checker<'_> {
 
     /// Checks a file or the command. A refusal is both returned and recorded in the result.
     fn check(&self, name: &str) -> (FileResult, Result<Option<TestFile<'_>>, Error>) {
-        let mut file = FileResult::default();
-        name.clone_into(&mut file.name);
+        let mut file = FileResult { name: name.to_owned(), ..FileResult::default() };
         let outcome = self.execute(&mut file);
         if let Err(error) = &outcome {
             file.error = Some(FileError::new(error.code(), &error.message(self.context), "", None));

@@ -3,9 +3,11 @@
 use crate::command::context::MIB;
 use crate::command::{Arguments, Context, Error};
 use crate::host::{Child, Host};
-use codecheck::internal::{PYTHON_UNIT_TESTS, other_language, unwrapped_source};
-use codecheck::lifecycle::{Check, ErrorCode};
-use codecheck::{PYTHON_SET_ORDER, STATE_MACHINE, SourceLanguage, recognize, task_sources, tasks};
+use codecheck::lifecycle::{Check, ErrorCode, PYTHON_UNIT_TESTS};
+use codecheck::{
+    PYTHON_SET_ORDER, STATE_MACHINE, SourceLanguage, other_language, recognize, task_sources, tasks,
+    unwrapped_source,
+};
 use report::check::{FileError, FileResult, JAVASCRIPT_LOADER};
 use serde_json::json;
 use std::io::ErrorKind;
@@ -113,7 +115,7 @@ impl Program {
                 json!([runtime, source, PYTHON_SET_ORDER, PYTHON_UNIT_TESTS])
             }
             (SourceLanguage::Python, _) => json!([runtime, source, PYTHON_SET_ORDER, null, PYTHON_NEIGHBORS]),
-            _ => {
+            (SourceLanguage::JavaScript | SourceLanguage::TypeScript, _) => {
                 let seems_typed = recognize(None, source).language == Some(SourceLanguage::TypeScript);
                 json!([runtime, source, seems_typed, file.task != Some(STATE_MACHINE)])
             }

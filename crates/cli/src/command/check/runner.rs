@@ -4,9 +4,7 @@ use crate::command::Context;
 use crate::host::Child;
 use codecheck::SourceLanguage;
 use codecheck::handler::{HandlerCheck, HandlerWorld, exercise};
-use codecheck::internal::{add_unit_tests, finish_without_replies, unit_test_request};
 use codecheck::lifecycle::{Check, ErrorCode, Report, Verdict};
-use report::check::internal::set_handler_result;
 use report::check::{FileError, FileResult};
 use serde::Deserialize;
 use std::io::{self, ErrorKind};
@@ -75,7 +73,7 @@ impl<'a> Runner<'a> {
         }
         let report = file.lifecycle.insert(check.report());
         if let Some((replies, _)) = tests {
-            add_unit_tests(report, &replies);
+            report.add_unit_tests(&replies);
         }
         // The call that was running when the total limit expired is no slower than the others.
         if let (Some(error), Some(_)) = (&mut report.error, &file.error) {
@@ -97,7 +95,7 @@ impl<'a> Runner<'a> {
     /// Returns the replies, and whether there is one for each request.
     fn run_unit_tests(&mut self, report: &Report) -> (Vec<String>, bool) {
         let mut replies = Vec::new();
-        while let Some(request) = unit_test_request(report, &replies) {
+        while let Some(request) = report.unit_test_request(&replies) {
             match self.replay(request) {
                 Ok(reply) => replies.push(reply),
                 Err(_) => return (replies, false),
@@ -113,12 +111,13 @@ impl<'a> Runner<'a> {
             self.show_progress(&file.name, progress.done * 100 / progress.total);
             match self.replay(&check.requests()) {
                 Ok(replies) => check.reply(replies.as_bytes()),
-                Err(_) if finish_without_replies(&mut check) => {}
+                Err(_) if check.finish_without_replies() => {}
                 Err(error) => file.error = Some(error),
             }
         }
         if file.error.is_none() {
-            set_handler_result(file, &check);
+            file.handler = check.report().cloned();
+            file.unchecked_files = check.unchecked_files();
         }
         // Standard error is a separate pipe, so its last lines may still be on their way.
         drop(self.child.wait(GRACE));

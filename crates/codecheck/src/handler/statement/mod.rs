@@ -70,8 +70,6 @@ pub(super) enum Driver {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Refusal {
     Unsupported(SqlAdvice),
-    /// The values do not fit the placeholders or the columns.
-    Parameters,
-    /// The same, because this placeholder is inside a string.
-    QuotedPlaceholder(SqlAdvice),
+    /// The values do not fit the placeholders or the columns. There is advice if a placeholder is inside a string.
+    Parameters(Option<SqlAdvice>),
 }

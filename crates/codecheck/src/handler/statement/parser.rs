@@ -24,8 +24,7 @@ pub(in crate::handler) fn parse(text: &str, values: &Value, driver: Driver) -> P
     parser.used.sort_unstable();
     let uses_each_once = parser.used.iter().copied().eq(0..values.as_array().map_or(0, Vec::len));
     if parser.has_bad_value || has_stray_percent || !uses_each_once {
-        let advice = parser.tokens.quoted_placeholder(driver);
-        return Err(advice.map_or(Refusal::Parameters, Refusal::QuotedPlaceholder));
+        return Err(Refusal::Parameters(parser.tokens.quoted_placeholder(driver)));
     }
     Ok(statement)
 }
