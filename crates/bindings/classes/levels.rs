@@ -3,7 +3,7 @@
 use bindings::{NamedLevels, error, from_js, to_js};
 use js_sys::{Array, Error, JSON};
 use levels::custom::{CustomExercise, ExerciseError};
-use levels::internal::{late_redrive, review_note};
+use levels::scenes::{late_redrive, review_note};
 use levels::{Graded, Level, Submission};
 use wasm_bindgen::prelude::*;
 

@@ -11,7 +11,6 @@ use serde::Deserialize;
 
 /// A learner's decision on a case.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Answer {
     /// Redrive the message.
     Redrive,

@@ -1,6 +1,6 @@
 //! Class polls: students predict the outcome of an action in a given state.
 //!
-//! Each prediction is a short code that can be posted in any chat. The teacher pastes the chat, and [`Question::tally`] finds the
+//! Each prediction is a short code that can be posted in any chat. The teacher pastes the chat, and [`Poll::result`] finds the
 //! codes and their senders. A code is a hash of the question and the answer, so students cannot read the answers that others have
 //! posted. It is not secret: anyone who reads this file can compute the codes.
 //!
@@ -29,7 +29,7 @@ const LENGTH: usize = 7;
 pub const MAX_LINES: usize = 20_000;
 
 /// A poll question: an action, and the state in which it is taken.
-pub struct Question {
+struct Question {
     session: Session,
     of: Move,
     text: String,
@@ -61,15 +61,7 @@ pub struct Pile {
 
 impl Question {
     /// Parses `ACTION.LINK`: an action's name, a dot, and the link to the state before the action. Returns `None` if it is invalid.
-    ///
-    /// ```
-    /// use levels::class::Question;
-    /// let question = Question::read("redrive.1.lifecycle.c~s1-2~a~f~u").unwrap();
-    /// let code = question.codes().into_iter().find(|(choice, _)| choice.right).unwrap().1;
-    /// let tally = question.tally(&format!("[23/12/26, 10:32] Malee: {code} 🙂"));
-    /// assert_eq!(tally.piles.iter().find(|pile| pile.right).unwrap().names, ["Malee"]);
-    /// ```
-    pub fn read(text: &str) -> Option<Self> {
+    fn read(text: &str) -> Option<Self> {
         let (of, link) = text.split_once('.')?;
         let of = match of {
             "receive_once" => Move::ReceiveOnce,
@@ -84,7 +76,7 @@ impl Question {
     }
 
     /// The possible answers, each with its code.
-    pub fn codes(&self) -> Vec<(ProspectView, String)> {
+    fn codes(&self) -> Vec<(ProspectView, String)> {
         let coded = |choice: ProspectView| {
             let code = self.code(choice.answer);
             (choice, code)
@@ -93,15 +85,9 @@ impl Question {
     }
 
     /// The version 1 code that a student posts for this answer.
-    pub fn code(&self, answer: Answer) -> String {
+    fn code(&self, answer: Answer) -> String {
         let input = format!("{} {}", self.text, answer_code(answer).unwrap_or_default());
         format!("{MARK}{}", checksum(&input, LENGTH))
-    }
-
-    /// Counts the answers in a pasted chat, which may contain names, times and emoji. Each sender's first answer counts.
-    pub fn tally(&self, pasted: &str) -> Tally {
-        let choices = self.codes();
-        tally::count(&choices, pasted, |code| tally::Match::among(&choices, code)).0
     }
 }
 

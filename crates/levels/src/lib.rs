@@ -43,7 +43,6 @@ mod finder;
 mod roster;
 mod outside;
 mod previous;
-mod scenes;
 pub mod cases;
 pub mod class;
 pub mod crash;
@@ -53,6 +52,7 @@ pub mod flow;
 pub mod gradebook;
 pub mod hand_in;
 pub mod patterns;
+pub mod scenes;
 pub mod schedule;
 pub mod walls;
 
@@ -65,10 +65,3 @@ pub use grade::{BrokenView, Grade, Outside};
 pub use level::{Distractor, Kind, Level, LevelFault, Start, Subject, Submission};
 pub use roster::{MAX_ROWS, Row, roster};
 pub use rubric::{NoteForm, RubricName, RubricPoint};
-
-/// For the page. It is not released.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::scenes::late_redrive::{ExpiryCheck, LateOutcome, LateRedrive, late_redrive};
-    pub use crate::scenes::note_review::{NoteReview, review_note};
-}

@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Goal {
     /// The steps violate this guarantee in the exercise's faulty design.
     Reproduces(Guarantee),
@@ -29,7 +28,6 @@ pub enum Goal {
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PatternExercise {
     /// Incremented when existing completion codes may no longer be correct.
     pub version: u32,
@@ -50,7 +48,6 @@ pub struct PatternExercise {
 /// The result of grading a submission.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Grade {
     /// Whether it solves the exercise.
     pub passed: bool,

@@ -1,4 +1,4 @@
-//! One run of a [`Question`] in a class: its three links, its answer codes and its result.
+//! One run of a question in a class: its three links, its answer codes and its result.
 //!
 //! A link of version 2 is `PAGE2.FEEDBACK.NOTE.ACTION.LINK.ID`. The ID comes last, so that a truncated link is refused
 //! and no link ends in a dot, which chats drop. A link of version 1 is `PAGE1.ACTION.LINK`.
@@ -46,7 +46,6 @@ const CHECKSUM_LENGTH: usize = 6;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum PollPage {
     /// The question, for students.
     Ask,
@@ -56,7 +55,7 @@ pub enum PollPage {
     Reveal,
 }
 
-/// One run of a [`Question`] in a class.
+/// One run of a question in a class.
 ///
 /// ```
 /// use levels::class::Poll;
@@ -81,7 +80,6 @@ pub struct Poll {
 /// What the pages of a poll show. Nothing in it says which answer is correct.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct PollView {
     /// The page that was opened.
     pub page: PollPage,
@@ -108,7 +106,6 @@ pub struct PollView {
 /// A possible answer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct PollChoice {
     /// The predicted outcome.
     pub answer: Answer,
@@ -119,7 +116,6 @@ pub struct PollChoice {
 /// The answers counted in a chat.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct PollResult {
     /// Each sender's first answer, and every answer whose sender is unknown.
     pub tally: Tally,
@@ -132,7 +128,6 @@ pub struct PollResult {
 /// Another poll on the same question.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct OtherPoll {
     /// The poll's ID.
     pub id: String,

@@ -174,7 +174,7 @@ fn read_level(root: &Json) -> Checked<Level> {
     Level::deserialize(&Json::root(&canonical::object(file.as_bytes(), "").unwrap_or_default().0))
 }
 
-/// Builds `custom-NAME-DIGEST`. Released codes contain the digest, so what is hashed here must never change.
+/// Builds `custom-NAME-DIGEST`. Stored codes contain the digest, so what is hashed here must never change.
 fn id(name: &str, level: &Level, lab: &Lifecycle, goals: &str) -> String {
     let controls = level.allowed.iter().fold(0_u32, |set, control| set | 1 << *control as u32);
     let mut rules = format!("{} {} {controls} {goals} ", level.kind as u32, u32::from(level.predict));

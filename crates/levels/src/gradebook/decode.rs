@@ -7,7 +7,6 @@ use serde::Serialize;
 /// The encoding that was detected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub enum Encoding {
     /// With or without a byte order mark.
     #[serde(rename = "UTF-8")]

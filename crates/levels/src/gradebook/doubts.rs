@@ -13,7 +13,6 @@ const MAX_PAIRED: usize = 6;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum DoubtKind {
     /// A spreadsheet row contains another student's hand-in, or the same hand-in as another row.
     OtherRow,
@@ -28,7 +27,6 @@ pub enum DoubtKind {
 /// Two rows that may or may not be one student.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Doubt {
     /// Why the rows may be the same student.
     pub kind: DoubtKind,
@@ -102,12 +100,8 @@ pub(super) fn resolve(
 ) -> Vec<Doubt> {
     let pairs = pairs(disagreements, students, owners);
     let doubts = describe(&pairs, submissions, students, owners);
-    let merged: BTreeSet<usize> = options.merged.iter().copied().collect();
     let given: BTreeMap<&str, bool> = options.answers.iter().map(|(key, is_one)| (&**key, *is_one)).collect();
-    let answer = |(index, doubt): (usize, &Doubt)| {
-        given.get(&*doubt.key).copied().or(merged.get(&index).map(|_| true))
-    };
-    let answers: Vec<Option<bool>> = doubts.iter().enumerate().map(answer).collect();
+    let answers: Vec<Option<bool>> = doubts.iter().map(|doubt| given.get(&*doubt.key).copied()).collect();
     let (roots, open) = settle(&pairs, &answers, students);
 
     for student in open {

@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A hand-in whose codes may not all count.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct BrokenHandIn {
     /// The line of the input, from 1.
     pub line: u32,

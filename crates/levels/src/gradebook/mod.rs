@@ -56,7 +56,6 @@ const MAX_EXCERPT: usize = 160;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Refusal {
     /// It exceeds [`MAX_BYTES`], [`MAX_LINES`] or [`MAX_STUDENTS`].
     TooLarge,
@@ -70,7 +69,6 @@ pub enum Refusal {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Format {
     /// Cells pasted from a spreadsheet.
     Tabs,
@@ -98,7 +96,6 @@ pub enum Format {
 #[derive(Clone, Default, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Options {
     /// Whether the input is a spreadsheet; by default it is detected.
     pub is_sheet: Option<bool>,
@@ -108,20 +105,13 @@ pub struct Options {
     pub roles: Vec<Role>,
     /// For a chat, the students' names as it shows them, one per line. May be empty.
     pub class_list: String,
-    /// The indexes of the [doubts](Table::doubts) whose two rows the teacher confirmed to be the same student.
-    #[serde(default)]
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<usize>>", optional))]
-    pub merged: Vec<usize>,
     /// The [key](Doubt::key) of each doubt that the teacher has answered, and whether its rows are the same student.
-    #[serde(default)]
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<(String, bool)>>", optional))]
     pub answers: Vec<(String, bool)>,
 }
 
 /// How the input was read.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Reading {
     /// The format.
     pub format: Format,
@@ -136,7 +126,6 @@ pub struct Reading {
 /// A column of the teacher's spreadsheet.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct SheetColumn {
     /// Empty without a header row.
     pub heading: String,

@@ -3,7 +3,7 @@
 use super::{BrokenHandIn, Doubt, Gradebook, excerpt};
 use crate::Verdict;
 use crate::finder::{Found, Kind};
-use incident::v2::DrillId;
+use incident::DrillId;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -47,7 +47,6 @@ impl Catalog {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Mark {
     /// Nothing was submitted.
     Missing,
@@ -64,7 +63,6 @@ pub enum Mark {
 /// The grades of a class.
 #[derive(Clone, Default, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Table {
     /// The exercise sets that have columns.
     pub groups: Vec<ColumnGroup>,
@@ -95,7 +93,6 @@ pub struct Table {
 /// The columns of one exercise set.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct ColumnGroup {
     /// The set's name in the catalog.
     pub set: String,
@@ -108,7 +105,6 @@ pub struct ColumnGroup {
 /// One exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Column {
     /// Its name in a code.
     pub exercise: String,
@@ -123,7 +119,6 @@ pub struct Column {
 /// One student.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct StudentRow {
     /// Empty if the input has none.
     pub id: String,
@@ -154,7 +149,6 @@ pub struct StudentRow {
 /// A student's code that does not count. A repeat is listed once.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Problem {
     /// The index of the student.
     pub student: usize,
@@ -173,7 +167,6 @@ pub struct Problem {
 /// A line or a row whose codes are not credited to any student.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Unattributed {
     /// The line of the input, from 1.
     pub line: u32,
@@ -188,7 +181,6 @@ pub struct Unattributed {
 /// The same run of one drill variant, from several students.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct SharedCode {
     /// The drill.
     pub exercise: String,

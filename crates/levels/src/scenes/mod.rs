@@ -1,4 +1,7 @@
 //! What the lesson's two scenes ask of the exercises whose marks they earn. Neither grades anything.
 
-pub(crate) mod late_redrive;
-pub(crate) mod note_review;
+mod late_redrive;
+mod note_review;
+
+pub use late_redrive::{ExpiryCheck, LateOutcome, LateRedrive, late_redrive};
+pub use note_review::{NoteReview, review_note};

@@ -191,15 +191,15 @@ fn malformed_or_oversized_input_is_rejected() {
 fn the_id_depends_on_the_rules_and_not_on_the_text() {
     let id = |edits: Value| load(&edited(email(), &edits)).id().to_owned();
     // Students' completion codes contain this ID, so it must not change.
-    let released = "custom-email-redrive-d9999b7232d0";
-    assert_eq!(id(json!({})), released);
+    let stored = "custom-email-redrive-d9999b7232d0";
+    assert_eq!(id(json!({})), stored);
     let scenario = email()["scenario"].as_str().unwrap().to_owned();
     for same in [
         json!({ "/text/en/title": "Another", "/par": 4, "/untold": true, "/predict": false }),
         json!({ "/allowed/0": "consume", "/allowed/4": "supported", "/solution/steps": "a~f~s2~d~k" }),
         json!({ "/scenario": scenario.split('#').nth(1).unwrap().rsplit_once('.').unwrap().0 }),
     ] {
-        assert_eq!(id(same), released);
+        assert_eq!(id(same), stored);
     }
     let under = |from, to| {
         let scenario = scenario.replace(from, to);
@@ -208,7 +208,7 @@ fn the_id_depends_on_the_rules_and_not_on_the_text() {
         )
     };
     let ids = std::collections::BTreeSet::from([
-        released.to_owned(),
+        stored.to_owned(),
         under("p2-1-30", "p2-1-31"),
         under("p2-1-30", "p2-1-30~r8"),
         under(".c...", ".c~t..."),

@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 pub(crate) const GUIDANCE: &str = "next:";
 
 pub(crate) fn web(place: &str) -> PathBuf {
-    // The tests of released codes include this file from another package.
+    // The tests of stored codes include this file from another package.
     let mut folders = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().map(|folder| folder.join("web"));
     folders.find(|folder| folder.is_dir()).unwrap().join(place)
 }

@@ -1,6 +1,6 @@
 //! The class poll: its links, its answer codes, and counting Thai and English chats.
 
-use levels::class::{MAX_LINES, Poll, PollPage, PollResult, Question};
+use levels::class::{MAX_LINES, Poll, PollPage, PollResult};
 use machine::LinkFault;
 use std::collections::BTreeSet;
 
@@ -102,13 +102,15 @@ fn a_code_counts_only_for_its_question() {
 
 #[test]
 fn version_1_keeps_its_links_and_its_codes_count_in_a_new_poll() {
-    let released = open(&format!("count1.{QUESTION}"));
-    let view = released.view();
+    let version_1 = open(&format!("count1.{QUESTION}"));
+    let view = version_1.view();
     assert_eq!((view.ask_link, view.reveal_link, view.withholds), (format!("ask1.{QUESTION}"), None, false));
-    assert_eq!(codes(&released)[0], "dlqa1.kfkk9t8");
+    assert_eq!(codes(&version_1)[0], "dlqa1.kfkk9t8");
     assert_eq!(names(&poll("abcd").result("Ann: dlqa1.kfkk9t8"))[0], ["Ann"]);
-    let chat = format!("Ann: {}\nAnn: {}", codes(&released)[0], codes(&released)[1]);
-    assert_eq!(Question::read(QUESTION).unwrap().tally(&chat), released.result(&chat).tally);
+    let chat = format!("Ann: {}\nAnn: {}", codes(&version_1)[0], codes(&version_1)[1]);
+    let result = version_1.result(&chat);
+    assert_eq!(names(&result)[0], ["Ann"]);
+    assert_eq!(names(&result).concat(), ["Ann"], "only the first answer counts");
 }
 
 #[test]

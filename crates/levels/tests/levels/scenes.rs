@@ -2,7 +2,7 @@
 
 use crate::level_files::{self, submission};
 use levels::Level;
-use levels::internal::{ExpiryCheck, LateOutcome, late_redrive, review_note};
+use levels::scenes::{ExpiryCheck, LateOutcome, late_redrive, review_note};
 use lifecycle::HoldReason;
 
 const CHECKS: [ExpiryCheck; 3] =

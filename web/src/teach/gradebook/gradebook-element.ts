@@ -34,7 +34,7 @@ export class GradebookElement extends LitElement {
   @state() private text = '';
   /** A file or a long paste, which replaces the field's text. */
   @state() private attachment: Blob | undefined;
-  @state() private options: Options = { ...DETECTED, class_list: '' };
+  @state() private options: Options = { ...DETECTED, class_list: '', answers: [] };
   @state() private assigned = storedAssignment();
   /** Whether the teacher has checked the owners that were guessed from this input. */
   @state() private isConfirmed = false;

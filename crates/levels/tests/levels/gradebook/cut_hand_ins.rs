@@ -39,8 +39,7 @@ fn a_cut_at_every_length_is_graded_in_full_or_flagged_or_listed_without_a_row() 
     {
         let whole = lines("Malee", "6501", &codes, 3);
         for (input, class_list) in inputs {
-            let mut options = Options::default();
-            options.class_list = (*class_list).to_owned();
+            let options = Options { class_list: (*class_list).to_owned(), ..Options::default() };
             let with = |cut: &str| {
                 let text = input.replace("<OLD>", &old).replace("<ANAN>", &anan).replace("<FIRST>", FIRST);
                 course.replay(text.replace("<CUT>", cut).as_bytes(), &options).grade(&course.catalog(false))

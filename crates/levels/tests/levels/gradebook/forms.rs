@@ -21,8 +21,8 @@ const NAMES: [&str; 10] = [
 ];
 
 fn answered(text: &str, answers: &[(String, bool)]) -> Table {
-    let (course, mut options) = (course(), Options::default());
-    options.answers = answers.to_vec();
+    let course = course();
+    let options = Options { answers: answers.to_vec(), ..Options::default() };
     course.replay(text.as_bytes(), &options).grade(&course.catalog(false))
 }
 

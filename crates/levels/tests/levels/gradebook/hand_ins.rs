@@ -188,8 +188,8 @@ fn rows_that_may_be_one_student_are_flagged_until_the_teacher_merges_them() {
             (apart, kinds)
         );
         assert!(table.students.iter().all(|it| it.is_in_doubt != kinds.is_empty()), "{apart}");
-        let mut options = Options::default();
-        options.merged = vec![0];
+        let answers = table.doubts.iter().take(1).map(|doubt| (doubt.key.clone(), true)).collect();
+        let options = Options { answers, ..Options::default() };
         let merged = course.replay(text.as_bytes(), &options).grade(&course.catalog(false));
         assert_eq!((&*summary(&merged), &merged.doubts), (together, &table.doubts));
         assert!(merged.students.iter().all(|it| !it.is_in_doubt), "{together}");

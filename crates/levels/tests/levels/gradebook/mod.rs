@@ -223,8 +223,7 @@ fn the_teacher_can_correct_columns_and_supply_a_class_list() {
     let read = |text, options: &Options| {
         summary(&course.replay(with_codes(text).as_bytes(), options).grade(&course.catalog(false)))
     };
-    let mut options = Options::default();
-    options.roles = vec![Role::Other, Role::Name, Role::Other];
+    let mut options = Options { roles: vec![Role::Other, Role::Name, Role::Other], ..Options::default() };
     assert_eq!(read("Name,Partner,Code\nMalee,Anan,<A>", &options), "Anan=1");
     options.class_list = "สมชาย\nAnn\nKrit".into();
     assert_eq!(
