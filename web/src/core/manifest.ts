@@ -1,7 +1,7 @@
 // What the `manifest.json` of a lab, a tool or an exercise set says, and what follows from its ID.
 import { form } from './form.ts';
 
-/** A released ID, as in `<dlq-lab lab="ID">` and `ID.html`. It need not be the folder's name. */
+/** The ID that the manual teaches, as in `<dlq-lab lab="ID">` and `ID.html`. It need not be the folder's name. */
 export type LabId = string;
 
 /** Paths are relative to the manifest. */

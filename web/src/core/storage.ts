@@ -6,7 +6,7 @@ const perLearner =
   (learner: string | undefined): string =>
     learner === undefined ? key : `${key}:${encode(learner)}`;
 
-/** Every key, except each exercise set's own. Released data depends on the spelling. The comments go into docs/reference/element.md. */
+/** Every key, except each exercise set's own. Stored data depends on the spelling. The comments go into docs/reference/element.md. */
 export const storageKeys = {
   /** The exercises that the teacher chose under *Assigned* in the gradebook. */
   assigned: 'dlq-lab-assigned-v1',

@@ -22,7 +22,7 @@ export const lostEdits: Decision = {
 
 export const decisions = [lostEdits];
 
-/** Released as the link of `sync`, so its run still leads back to the question. */
+/** Stored links have it for `sync`, so its run still leads back to the question. */
 export const oneSecondBehind = edits(2, 1);
 
 /** The learner has set B's clock back, and has yet to make both servers edit at once. */

@@ -34,7 +34,7 @@ export const words = {
     bonus: { label: 'Bonus', short: 'Bonus', title: 'Expired keys and AI agents' },
   },
   drills: { ...incidents, 'first-incident': 'Your first incident', payments: 'Payments incident', agent: 'AI agent incident' },
-  /** A stop that is one exercise has that exercise's released title. */
+  /** A stop that is one exercise has that exercise's title. */
   stops: {
     lifecycle: 'Six dead letters',
     lesson: 'Hold or redrive',

@@ -34,6 +34,6 @@ export const codeCells = (row: Row, titled: Titled, words: CodeWords): string[] 
   row.code,
 ];
 
-/** One row per code. Its columns are released. */
+/** One row per code. Gradebooks read its columns, so they do not change. */
 export const codesCsv = (rows: Row[], titled: Titled, words: CodeWords): string =>
   csvText([codeHeadings(words), ...rows.map((row) => codeCells({ ...row, name: asText(row.name) }, titled, words))]);

@@ -77,7 +77,7 @@ export const words = {
   teacherList: 'Codes',
   check: 'Verify codes',
   csv: 'Save as CSV',
-  // Gradebooks read these headings and verdicts from the CSV, so they stay as released.
+  // Gradebooks read these headings and verdicts from the CSV, so they do not change.
   table: {
     line: 'Line',
     name: 'Name',
