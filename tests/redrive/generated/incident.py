@@ -51,10 +51,6 @@ class Release:
     tally: Counter = field(default_factory=Counter)
     failures: list[str] = field(default_factory=list)
 
-    def __post_init__(self):
-        # With DLQ_LAB_BIN set to an earlier release, the operator does without what that lacks.
-        self.is_current = "def restore(" in self.script.read_text(encoding="utf-8")
-
 
 @dataclass
 class Plan:
@@ -90,7 +86,7 @@ class Incident(RuleBasedStateMachine):
             self.world = SqsWorld(setup, self.release.moto_port)
             self.release.tally["SQS FIFO" if setup.is_fifo else "SQS standard"] += 1
         else:
-            self.world = RabbitWorld(setup, self.release.rabbitmq_ports, self.stack, self.release.is_current)
+            self.world = RabbitWorld(setup, self.release.rabbitmq_ports, self.stack)
             self.release.tally["RabbitMQ"] += 1
         for event in first:
             self.fail(event)
@@ -155,7 +151,7 @@ class Incident(RuleBasedStateMachine):
         terms = {"operation": "body.op", "created": "body.at", "ttl": "1d", "budget": self.judge.budget, "redrives": 0}
         terms |= {"who": "on-call", "source": "INC-1", "rules": [{"where": {"type": "poison"}, "fixed": False}]}
         terms |= dict.fromkeys(STATEMENTS, True)
-        for statement in ("independent_queues", "idempotent_consumer") if self.release.is_current else ():
+        for statement in ("independent_queues", "idempotent_consumer"):
             if getattr(self.judge, statement):
                 terms[statement] = True
         (folder / "terms.json").write_text(json.dumps(terms))
@@ -182,14 +178,14 @@ class Incident(RuleBasedStateMachine):
     def run_a_plan(self, age, kill, limit, busy, dlq_limit):
         if busy is not None:
             self.judge.live_messages += self.world.add_live_messages(busy % len(self.world.queues))
-        is_limited = dlq_limit and self.release.is_current and isinstance(self.world, RabbitWorld)
+        is_limited = dlq_limit and isinstance(self.world, RabbitWorld)
         if is_limited:
             self.release.tally[f"runs with a DLQ limit {dlq_limit}"] += 1
             self.judge.log.append(f"DLQ limit: {dlq_limit}")
         with self.world.dlq_limit(*dlq_limit) if is_limited else nullcontext():
             self.run(self.choose(age), kill, limit)
 
-    @precondition(lambda self: self.release.is_current and isinstance(self.world, SqsWorld))
+    @precondition(lambda self: isinstance(self.world, SqsWorld))
     @rule(age=st.integers(1, 2))
     def hide_the_returns(self, age):
         """Another reader holds whatever a run has left or brought back."""
@@ -231,7 +227,6 @@ class Incident(RuleBasedStateMachine):
     def archive(self, plan, *selection, kill=None):
         return self.command("archive", plan.folder, *selection, *AUTHOR, "--reason", "INC-1", "--execute", kill=kill)
 
-    @precondition(lambda self: self.release.is_current)
     @rule(age=st.integers(1, 2), archive_kill=kills, runs=st.booleans(), restore_kill=kills)
     def archive_and_restore(self, age, archive_kill, runs, restore_kill):
         self.archive(self.choose(age), "--held", kill=archive_kill)
@@ -247,23 +242,20 @@ class Incident(RuleBasedStateMachine):
         """Repeats the runbook until the DLQ is empty."""
         self.resolve()
         self.world.is_restricted = False
-        if self.release.is_current:
-            # Finishes interrupted deletes, and returns what an interrupted archive had in flight.
-            self.restore()
-        for _ in range(MAX_ROUNDS if self.release.is_current else self.judge.budget):
+        # Finishes interrupted deletes, and returns what an interrupted archive had in flight.
+        self.restore()
+        for _ in range(MAX_ROUNDS):
             plan = self.triage(uses_ledger=True)
             if not plan.exported:
                 self.judge.require(plan.is_whole, "empty export is incomplete", plan)
                 break
-            if self.release.is_current:
-                self.archive(plan, "--held", *plan.causes)
+            self.archive(plan, "--held", *plan.causes)
             output = self.run(plan)
             refused = re.findall(r"message (\d+) \S+ (?:duplicate|conflict|other_queue|stale_plan):", output)
-            if refused and self.release.is_current:
+            if refused:
                 self.archive(plan, "--message", *refused)
-        if self.release.is_current:
-            self.judge.require(not plan.exported, "DLQ cannot be emptied", plan)
-            self.judge.require(self.restore() == 0, "restore failed", self.judge.log[-1])
+        self.judge.require(not plan.exported, "DLQ cannot be emptied", plan)
+        self.judge.require(self.restore() == 0, "restore failed", self.judge.log[-1])
         self.judge.check_end(self.world.drain_dlq())
 
     def teardown(self):

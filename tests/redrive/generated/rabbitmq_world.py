@@ -80,8 +80,8 @@ def declare_dlq(channel, name, kind):
 class RabbitWorld:
     RECEIVE, SEND, DELETE = RabbitQueues.RECEIVE, RabbitQueues.SEND, RabbitQueues.DELETE
 
-    def __init__(self, topology, ports, stack, is_current):
-        self.topology, self.port, self.typed = topology, ports[0], TYPED if is_current else 7
+    def __init__(self, topology, ports, stack):
+        self.topology, self.port = topology, ports[0]
         self.management = f"http://127.0.0.1:{ports[1]}"
         self.name = uuid.uuid4().hex[:12]
         self.dlq, self.dlx = f"{self.name}.dead", f"{self.name}.dlx"
@@ -98,8 +98,6 @@ class RabbitWorld:
         self.channel.confirm_delivery()
         stack.callback(self.delete)
         self.declare()
-        # An earlier release does not wait for a new queue's statistics.
-        wait_until(lambda: is_current or "effective_policy_definition" in self.api(f"queues/%2F/{self.dlq}"))
 
     def api(self, path, body=None, method=None):
         return management_api(self.management, path, body, method)
@@ -192,7 +190,7 @@ class RabbitWorld:
             delivery_mode=2,
             message_id=f"m-{number}" if event.has_id else None,
             correlation_id="c",
-            headers={"tenant": "a", "typed": self.typed, **({"CC": [self.bystander]} if event.has_cc else {})},
+            headers={"tenant": "a", "typed": TYPED, **({"CC": [self.bystander]} if event.has_cc else {})},
         )
         deliveries = []
         for _ in range(event.copies):
