@@ -1,7 +1,6 @@
 //! The view that the incident drill returns to the page after each call.
 
-use incident::v2::{Run, Screen};
-use incident::{Query, Refusal};
+use incident::{Query, Refusal, Run, Screen};
 use serde::Serialize;
 
 /// A screen, with the result of the action that led to it.

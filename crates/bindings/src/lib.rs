@@ -23,9 +23,7 @@
 
 mod convert;
 #[cfg(feature = "later-labs")]
-pub mod drill;
-#[cfg(feature = "later-labs")]
-mod drill_view;
+mod drill;
 pub mod error;
 pub mod lifecycle_arguments;
 #[cfg(feature = "later-labs")]
@@ -36,7 +34,7 @@ mod stepped;
 
 pub use convert::{from_js, from_tagged_js, to_js};
 #[cfg(feature = "later-labs")]
-pub use drill_view::DrillView;
+pub use drill::DrillView;
 #[cfg(feature = "later-labs")]
 pub use named_levels::{GradeView, NamedLevels};
 

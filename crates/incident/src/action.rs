@@ -1,30 +1,23 @@
-//! The steps of a run, how long they take, and what they report.
+//! What the learner can do, how long it takes, and why it can be refused.
 
 use crate::group::GroupKey;
 use serde::{Deserialize, Serialize};
 
-/// The redrive rates on offer, in messages per minute.
-pub const RATES: &[u32] = &[10, 20, 50, 100];
-
-/// What the learner states about the side effect. Only `None` passes gate 4.
+/// What the learner states at gate 4 in order to redrive.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
-pub enum Effect {
-    /// No attempt had a side effect.
+pub enum Claim {
+    /// The call that the redrive makes has not taken effect.
     None,
-    /// An attempt may have had one.
-    Unknown,
-    /// An attempt had one.
-    Happened,
+    /// The call may have taken effect, but the provider will recognize its idempotency key.
+    SafeToRepeat,
 }
 
 /// Which messages of a selection are redriven first.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Order {
     /// In the order in which they failed.
     Oldest,
@@ -36,7 +29,6 @@ pub enum Order {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HoldCause {
     /// The provider's answer about the side effect is missing.
     MissingEvidence,
@@ -52,7 +44,6 @@ pub enum HoldCause {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum ArchiveReason {
     /// The side effect happened.
     AlreadyDone,
@@ -64,43 +55,43 @@ pub enum ArchiveReason {
     Expired,
 }
 
-/// One step of a run. `groups` selects the messages in QUARANTINED that match any of its keys.
+/// One action of a run. `groups` selects the messages in QUARANTINED that match any of its keys.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "each field is described with its variant")]
 pub enum Action {
     /// Opens the consumer's logs, or the agent's transcripts.
     ReadLogs,
     /// Opens the list of deploys.
     ReadDeploys,
-    /// Queries our database for every operation's status.
+    /// Queries our database.
     ReadDatabase,
     /// Requests the provider's report.
     RequestReport,
-    /// Asks the provider about each selected operation.
+    /// Asks the provider about each selected operation, in every account.
     LookUp { groups: Vec<GroupKey> },
     /// Rolls back the deploy at this position of the list.
     RollBack { deploy: u32 },
-    /// Writes and deploys a fix for the errors seen so far.
+    /// Deploys it again. This takes as long as a rollback, and needs version 2.
+    UndoRollback { deploy: u32 },
+    /// Deploys a fix for the exception in the logs.
     DeployFix,
-    /// States the side effect, for gate 4.
-    StateEffect { groups: Vec<GroupKey>, effect: Effect },
-    /// States whether the cause is fixed, for gate 3.
-    StateRemediation { groups: Vec<GroupKey>, is_fixed: bool },
-    /// Obtains an approval to redrive or archive.
-    RequestApproval { groups: Vec<GroupKey> },
-    /// Starts to redrive at most `count` messages that pass the gates, at one of [`RATES`].
-    Redrive { groups: Vec<GroupKey>, count: u32, rate: u32, order: Order },
-    /// Starts to redrive every message in QUARANTINED without gates, as a broker's console does.
+    /// Deploys a fix for a second bug in one of [`Screen::fix_choices`](crate::Screen::fix_choices), by position.
+    FixSegment { segment: u32 },
+    /// States the claim and that the cause is fixed, obtains approval, and starts to redrive at most `count` messages. Agent runs
+    /// continue from their checkpoint if `is_resumed`, and otherwise restart.
+    Redrive { groups: Vec<GroupKey>, claim: Claim, is_resumed: bool, count: u32, rate: u32, order: Order },
+    /// Redrives the rest of the latest redrive's groups in the same way.
+    SendRest,
+    /// Redrives every message without gates, as a broker's console does.
     RedriveAll,
     /// Stops the redrive. Messages that were already sent are still consumed.
     Stop,
-    /// Leaves messages in the DLQ, with a reason. It can be revised.
+    /// Leaves messages in the DLQ. It can be revised.
     Hold { groups: Vec<GroupKey>, reason: HoldCause },
-    /// Removes approved messages for good.
-    Archive { groups: Vec<GroupKey>, reason: ArchiveReason },
+    /// Obtains approval, and removes messages for good. Each group is recorded with the first reason that fits it.
+    Archive { groups: Vec<GroupKey>, reasons: Vec<ArchiveReason> },
     /// Lets one minute pass.
     Tick,
     /// Lets [`Durations::wait`] minutes pass.
@@ -109,23 +100,9 @@ pub enum Action {
     Close,
 }
 
-/// A step as a link records it.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum Step {
-    /// An action that every version supports. Version 1 refuses the other steps.
-    Basic(Action),
-    UndoRollback(u32),
-    FixSegment(u32),
-    /// States that a repeat is harmless, which passes gate 4.
-    StateSafeToRepeat(Vec<GroupKey>),
-    /// Chooses whether agent runs continue from their checkpoint.
-    SetResume(Vec<GroupKey>, bool),
-}
-
 /// The minutes that actions take. The others take none.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "each is named after its action")]
 pub struct Durations {
     pub logs: u32,
@@ -145,7 +122,6 @@ pub(crate) const DURATIONS: Durations =
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Refusal {
     /// The incident is closed.
     Closed,
@@ -167,31 +143,6 @@ pub enum Refusal {
     NeedsApproval,
     /// There is no such deploy or rate, or the count is 0.
     OutOfRange,
-}
-
-/// An entry of the timeline. `messages` counts those that it concerns, and `types` names their types.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(tag = "type", rename_all = "snake_case")]
-#[non_exhaustive]
-#[expect(missing_docs, reason = "each reports the action of the same name")]
-pub enum Event {
-    Alert { messages: u32 },
-    LogsRead,
-    DeploysRead,
-    DatabaseRead,
-    ReportReceived,
-    LookedUp { operations: u32 },
-    LookupFailed,
-    RolledBack { service: &'static str },
-    FixDeployed,
-    Approved { messages: u32 },
-    RedriveStarted { messages: u32, types: Vec<&'static str>, rate: u32, has_gates: bool },
-    RedriveEnded { succeeded: u32, failed: u32, unsent: u32 },
-    Held { messages: u32, types: Vec<&'static str>, reason: HoldCause },
-    Archived { messages: u32, types: Vec<&'static str>, reason: ArchiveReason },
-    Expired { messages: u32 },
-    Closed,
 }
 
 /// A count as it crosses to JavaScript.

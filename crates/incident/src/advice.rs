@@ -1,9 +1,9 @@
 //! What the learner should have done about an operation: the evidence that was missing, then the response that the truth calls for.
 
-use crate::action::Effect;
 use crate::design::Complication;
 use crate::remediation::Consumer;
 use crate::scenario::{Failure, Status};
+use crate::step::Effect;
 use crate::world::{Place, World};
 use serde::Serialize;
 
@@ -14,7 +14,6 @@ const KEY_MARGIN: u32 = 60;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Advice {
     /// Stop the running redrive.
     StopRedrive,

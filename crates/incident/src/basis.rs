@@ -1,13 +1,12 @@
 //! The evidence behind a finding.
 
-use crate::action::Effect;
+use crate::step::Effect;
 use serde::Serialize;
 
 /// The evidence that the learner had, or lacked, at an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Basis {
     /// The logs were unread, and an error text does not say whether the provider was called.
     LogsUnread,

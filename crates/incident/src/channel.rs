@@ -16,7 +16,6 @@ const REMINDERS: [u32; 4] = [45, 120, 240, 480];
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "snake_case")]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "each field is described with its variant")]
 pub enum Topic {
     /// Monitoring: the DLQ has this many messages, and is or is not growing.
@@ -50,7 +49,6 @@ pub enum Topic {
 /// A post in the incident channel.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Post {
     /// The time of day.
     pub time: String,

@@ -1,10 +1,11 @@
 //! What the learner should do differently, whatever the result: wrong remedies, ignored warnings and long delays.
 
-use crate::action::{Action, Step, count};
+use crate::action::count;
 use crate::finding::{FindingKind, REPEATING_FAILURES};
 use crate::remediation::Consumer;
 use crate::run::Run;
 use crate::scenario::{Minute, clock};
+use crate::step::Step;
 use crate::world::{Record, World};
 use serde::Serialize;
 
@@ -13,9 +14,8 @@ const LONG_DELAY: u32 = 30;
 
 /// Something to do differently. It changes neither the result nor the score.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ConductRemark"))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "snake_case")]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "each field is described with its variant")]
 pub enum Remark {
     /// A deploy that was not at fault was rolled back, and `broken` healthy messages reached the DLQ as a result.
@@ -62,19 +62,17 @@ impl Transition<'_> {
     fn is_deploy(&self) -> bool {
         matches!(
             self.step,
-            Step::UndoRollback(_)
-                | Step::FixSegment(_)
-                | Step::Basic(Action::RollBack { .. } | Action::DeployFix)
+            Step::UndoRollback { .. } | Step::FixSegment { .. } | Step::RollBack { .. } | Step::DeployFix
         )
     }
 
     fn starts_canary(&self) -> bool {
-        matches!(self.step, Step::Basic(Action::Redrive { .. }))
+        matches!(self.step, Step::Redrive { .. })
             && self.after.job.as_ref().is_some_and(|job| job.total <= self.after.scenario.rules().canary)
     }
 
     fn is_idle(&self) -> bool {
-        matches!(self.step, Step::Basic(Action::Tick | Action::Wait))
+        matches!(self.step, Step::Tick | Step::Wait)
             && !self.before.is_redriving()
             && (self.before.is_failing() || self.before.records.iter().any(Record::is_undecided))
     }
@@ -114,11 +112,11 @@ impl Review<'_> {
         let Transition { step, before, after } = *transition;
         let (scenario, words) = (&before.scenario, before.scenario.vocabulary());
         match *step {
-            Step::Basic(Action::RollBack { deploy }) if !scenario.releases[deploy as usize].is_cause => {
+            Step::RollBack { deploy } if !scenario.releases[deploy as usize].is_cause => {
                 let service = words.services[scenario.releases[deploy as usize].service];
                 self.wrong_rollbacks.push((before.now, after.now, service));
             }
-            Step::FixSegment(segment) if scenario.missed_segment != Some(segment as usize) => {
+            Step::FixSegment { segment } if scenario.missed_segment != Some(segment as usize) => {
                 let segment = words.segments[segment as usize];
                 self.wrong_fixes.push(Remark::WrongFix { time: clock(before.now), segment });
             }

@@ -17,7 +17,6 @@ pub struct Console<'a>(pub(crate) &'a World);
 /// A row of the table: the messages that agree in every field that is grouped by.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Group {
     /// Selects it in an action.
     pub key: GroupKey,
@@ -58,7 +57,6 @@ pub struct Group {
 /// The number of messages in each place.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "one per `Place`")]
 pub struct Counts {
     pub ready: u32,
@@ -73,7 +71,6 @@ pub struct Counts {
 /// The next messages to reach their TTL.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Deadline {
     /// How many.
     pub messages: u32,
@@ -84,7 +81,6 @@ pub struct Deadline {
 /// An entry of the deploy list.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Deploy {
     /// When it went live.
     pub time: String,
@@ -101,7 +97,6 @@ pub struct Deploy {
 /// The provider's status page, and the header of its report.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Provider {
     /// Requests per minute.
     pub rate_limit: u32,
@@ -120,7 +115,6 @@ pub struct Provider {
 /// The running redrive, or the latest one.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Progress {
     /// Whether messages are still in flight.
     pub is_running: bool,

@@ -25,7 +25,6 @@ use serde::Serialize;
 /// How a run went. Compare runs by the minutes to stop and the minutes waited, which delay never improves.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Score {
     /// The minutes from the alert to the close.
     pub elapsed: u32,
@@ -47,7 +46,6 @@ pub struct Score {
 /// Another strategy's result on the same variant.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Comparison {
     /// The strategy.
     pub strategy: Strategy,
@@ -62,7 +60,6 @@ pub struct Comparison {
 /// One harmed operation, with the records that show the harm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct HarmExample {
     /// The kind of harm: one of the first four variants of [`FindingKind`].
     pub harm: FindingKind,
@@ -85,7 +82,6 @@ pub struct HarmExample {
 /// The result of a closed incident.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Debrief {
     /// Whether every condition is met.
     pub is_passed: bool,
@@ -96,13 +92,10 @@ pub struct Debrief {
     /// The link to a practice run at the alert.
     pub replay: Option<String>,
     /// After a failure, the replay that can still be passed.
-    #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub(crate) second_chance: Option<SecondChance>,
     /// Every cause of a failure, starting with the one behind the worst finding.
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<FailureCause>>", optional))]
     pub(crate) causes: Vec<FailureCause>,
     /// After a pass, the mistakes that missed too little work to fail it.
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<Mistake>>", optional))]
     pub(crate) tolerated: Vec<Mistake>,
     /// How the run went.
     pub score: Score,
@@ -113,10 +106,8 @@ pub struct Debrief {
     /// Most serious first.
     pub findings: Vec<Finding>,
     /// What to do differently, also after a pass.
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<Remark>>", optional))]
     pub remarks: Vec<Remark>,
     /// The currency or language whose bug a redrive has shown, if no fix has covered it.
-    #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub unfixed_segment: Option<&'static str>,
     /// The first operation with the most serious harm.
     pub example: Option<HarmExample>,
@@ -131,19 +122,14 @@ pub struct Debrief {
     /// What was hidden. For agent runs, it concerns the last write.
     pub truth: Vec<Truth>,
     /// The operations by what came of them.
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<Fate>>", optional))]
     pub(crate) fates: Vec<Fate>,
     /// The rows of the page's table, which add up to the screen's counts.
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<MessageRow>>", optional))]
     pub(crate) message_rows: Vec<MessageRow>,
     /// The operations that had taken effect, but have no row in the provider's report.
-    #[cfg_attr(feature = "types", ts(as = "Option<u32>", optional))]
     pub(crate) unreported: u32,
     /// The calls that the report does not cover, if there are any.
-    #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub(crate) report_gap: Option<ReportGap>,
     /// Where the operations that are still waiting are.
-    #[cfg_attr(feature = "types", ts(as = "Option<Shortfall>", optional))]
     pub(crate) shortfall: Shortfall,
 }
 
@@ -188,7 +174,7 @@ impl Run {
         })
     }
 
-    pub(crate) fn comparisons(&self) -> [Comparison; 3] {
+    fn comparisons(&self) -> [Comparison; 3] {
         [Strategy::RedriveEverything, Strategy::HoldEverything, Strategy::Reference].map(|strategy| {
             let run = Run::play(self.variant(), strategy);
             Comparison {

@@ -9,7 +9,6 @@ use std::ops::RangeInclusive;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Complication {
     /// A deploy broke the consumer before any side effect.
     BadDeploy,
@@ -76,7 +75,7 @@ pub(crate) struct Rules {
 }
 
 pub(crate) const VERSION_1: Rules =
-    Rules { stop_within: None, rates: crate::RATES, default_rate: 20, canary: 10 };
+    Rules { stop_within: None, rates: crate::version_1::RATES, default_rate: 20, canary: 10 };
 /// Slow enough that a complaint arrives before a small group is sent.
 const SMALL: Rules = Rules { stop_within: None, rates: &[3, 10, 20], default_rate: 3, canary: 3 };
 /// Reading every source and then deploying a fix takes 20 minutes.

@@ -1,11 +1,11 @@
 //! What the evidence obtained so far shows about a message, and whether it supports the learner's claim.
 
-use crate::action::{ArchiveReason, Effect};
+use crate::action::{ArchiveReason, Claim};
 use crate::basis::Basis;
-use crate::decision::Claim;
 use crate::design::Complication;
 use crate::finding::FindingKind;
 use crate::scenario::{Failure, Status};
+use crate::step::Effect;
 use crate::world::{Place, World};
 use serde::Serialize;
 
@@ -24,7 +24,6 @@ pub(crate) struct Sources {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum ProviderAnswer {
     /// It was not executed.
     NotExecuted,

@@ -1,9 +1,9 @@
 //! The incident as the files that dead-letter triage reads: an SQS export, evidence, a ledger and a terms file.
 
-use crate::action::{Action, Step};
 use crate::evidence::ProviderAnswer;
 use crate::run::Run;
 use crate::scenario::{Minute, Status, clock};
+use crate::step::Step;
 use crate::world::{Place, World};
 use md5::{Digest as _, Md5};
 use serde::Serialize;
@@ -15,7 +15,6 @@ const MIDNIGHT: u64 = 29_540_160;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum TriageFileKind {
     /// The DLQ, as SQS `receive-message` prints it.
     Export,
@@ -30,7 +29,6 @@ pub enum TriageFileKind {
 /// One input of triage.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct TriageFile {
     /// The name by which the terms file refers to it.
     pub name: String,
@@ -43,7 +41,6 @@ pub struct TriageFile {
 /// An incident at one time, as input for triage.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct TriageExport {
     /// The variant's name.
     pub variant: String,
@@ -75,12 +72,8 @@ impl Run {
     pub fn export_for_review(&self) -> TriageExport {
         let mut run = Run::new(self.variant());
         for step in &self.steps {
-            let is_final = matches!(
-                step,
-                Step::Basic(
-                    Action::Redrive { .. } | Action::RedriveAll | Action::Archive { .. } | Action::Close
-                )
-            );
+            let is_final =
+                matches!(step, Step::Redrive { .. } | Step::RedriveAll | Step::Archive { .. } | Step::Close);
             if is_final || run.step(step.clone()).is_err() {
                 break;
             }

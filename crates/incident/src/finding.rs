@@ -1,11 +1,11 @@
 //! The entries of a debrief: each harm and missed recovery, with the action that caused it.
 
-use crate::action::{Action, ArchiveReason, Effect, Step, count};
+use crate::action::{ArchiveReason, Claim, count};
 use crate::advice::Advice;
 use crate::basis::Basis;
-use crate::decision::Claim;
 use crate::run::Run;
 use crate::scenario::{Minute, Status, clock};
+use crate::step::{Effect, Step};
 use crate::world::World;
 use serde::Serialize;
 
@@ -13,7 +13,6 @@ use serde::Serialize;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum FindingKind {
     /// The side effect happened again.
     Duplicated,
@@ -91,7 +90,6 @@ pub(crate) struct Mark {
 /// The operations that one action affected on the same evidence, and that needed the same response.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct FindingCase {
     /// When the action was taken, or the TTL ran out.
     pub time: String,
@@ -120,7 +118,6 @@ pub struct FindingCase {
 /// Everything that went wrong in one way. A guess that did harm is listed only as the harm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Finding {
     /// What went wrong.
     pub kind: FindingKind,
@@ -184,12 +181,9 @@ impl Run {
     pub(crate) fn case(&self, marks: &[&Mark], advice: Vec<Advice>, past: &World) -> FindingCase {
         let (Mark { kind, cause, operation }, scenario) = (*marks[0], &self.world.scenario);
         let operations = distinct(marks.iter().map(|mark| mark.operation));
-        let action = match self.steps.get(cause.step) {
-            // These two come about without an action of their own.
-            _ if matches!(kind, FindingKind::MissedTtl | FindingKind::Undecided) => None,
-            Some(Step::Basic(action)) => Some(action),
-            _ => None,
-        };
+        // These two come about without an action of their own.
+        let is_omission = matches!(kind, FindingKind::MissedTtl | FindingKind::Undecided);
+        let step = if is_omission { None } else { self.steps.get(cause.step) };
         let was_unknown = match (kind, cause.basis) {
             (FindingKind::UnsupportedRedrive, Basis::KeyKept | Basis::DatabaseShowedSuperseded) => false,
             (FindingKind::UnsupportedRedrive | FindingKind::UnsupportedArchive, basis) => {
@@ -201,13 +195,9 @@ impl Run {
             time: clock(cause.at),
             message_types: scenario.types(&operations),
             operation_ids: operations.iter().map(|operation| scenario.operation_id(*operation)).collect(),
-            claim: matches!(action, Some(Action::Redrive { .. })).then(|| past.records[operation].claim),
-            skipped_gates: action == Some(&Action::RedriveAll),
-            archive_reason: if let Some(Action::Archive { reason, .. }) = action {
-                Some(*reason)
-            } else {
-                None
-            },
+            claim: matches!(step, Some(Step::Redrive { .. })).then(|| past.records[operation].claim),
+            skipped_gates: step == Some(&Step::RedriveAll),
+            archive_reason: if let Some(Step::Archive { reason, .. }) = step { Some(*reason) } else { None },
             basis: cause.basis,
             is_guess: was_unknown,
             advice,

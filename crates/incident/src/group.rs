@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "one independent switch per field")]
 pub struct Split {
     /// The provider's answer, once there is one.

@@ -1,10 +1,10 @@
 //! The incident drill: the learner is on call for a dead-letter queue, and each message's side effect is hidden.
 //!
-//! A [`v2::Variant`] is a drill and a seed. A [`v2::Run`] plays it one [`v2::Action`] at a time, shows a [`v2::Screen`] after each,
-//! and ends with a [`v2::Debrief`]. [`Run`] is an adapter for the three drills of version 1.
+//! A [`Variant`] is a drill and a seed. A [`Run`] plays it one [`Action`] at a time, shows a [`Screen`] after each, and ends
+//! with a [`Debrief`]. Its link records each action as one or more [`Step`]s.
 //!
 //! ```
-//! use incident::{Strategy, v2::Action, v2::Run};
+//! use incident::{Action, Run, Strategy};
 //! let mut run = Run::open("payments-v2-7").unwrap();
 //! run.act(Action::ReadLogs).unwrap();
 //! assert_eq!(run.link().unwrap(), "2.incident.l...payments-v2-7");
@@ -27,14 +27,13 @@
 mod variant;
 mod scenario;
 mod dice;
-mod generate;
 mod design;
 mod compose;
 
 // What the learner does, and what follows.
 mod group;
-mod decision;
 mod action;
+mod step;
 mod link;
 mod world;
 mod perform;
@@ -72,47 +71,36 @@ mod debrief;
 mod reference;
 mod run;
 mod export;
-mod steps;
+mod code_steps;
 
-mod compat;
+mod version_1;
 
 #[cfg(test)]
 mod tests;
 
-/// The entry point for every drill. Types that both versions share are at the crate's root.
-pub mod v2 {
-    pub use crate::advice::Advice;
-    pub use crate::basis::Basis;
-    pub use crate::channel::{Post, Topic};
-    pub use crate::conduct::Remark;
-    pub use crate::debrief::{Comparison, Debrief, HarmExample, Score};
-    pub use crate::decision::{Action, Claim};
-    pub use crate::design::Complication;
-    pub use crate::finding::{Finding, FindingCase, FindingKind};
-    pub use crate::run::Run;
-    pub use crate::screen::{Brief, Dots, Screen};
-    pub use crate::timeline::{Entry, TimelineEvent};
-    pub use crate::variant::{DRILLS, DrillId, Variant};
-}
-
-pub use action::{Action, ArchiveReason, Durations, Effect, Event, HoldCause, Order, RATES, Refusal};
-pub use compat::debrief::{Comparison, Debrief, Finding};
-pub use compat::explanation::{Explanation, FindingCase, FindingSummary};
-pub use compat::ids::{Basis, Complication, FindingKind};
-pub use compat::run::{Entry, Run};
-pub use compat::screen::{Dot, Screen};
-pub use compat::strategy::OnCall;
-pub use compat::variant::{Drill, Variant};
+pub use action::{Action, ArchiveReason, Claim, Durations, HoldCause, Order, Refusal};
+pub use advice::Advice;
+pub use basis::Basis;
+pub use channel::{Post, Topic};
+pub use conduct::Remark;
 pub use console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};
+pub use debrief::{Comparison, Debrief, HarmExample, Score};
+pub use design::Complication;
 pub use evidence::ProviderAnswer;
 pub use export::{TriageExport, TriageFile, TriageFileKind};
+pub use finding::{Finding, FindingCase, FindingKind};
 pub use group::{GroupKey, Split};
 pub use log::{Level, LogLine};
 pub use outcome::{Criteria, Tally};
 pub use records::{MessageView, Row};
 pub use reference::Strategy;
+pub use run::Run;
 pub use scenario::Status;
+pub use screen::{Brief, Dots, Screen};
 pub use selection::{GateCount, Query, Selection};
+pub use step::{Effect, Step};
 pub use task::Task;
+pub use timeline::{Entry, TimelineEvent};
 pub use truth::{Remainder, Truth};
+pub use variant::{DRILLS, DrillId, VERSION_1_DRILLS, Variant};
 pub use world::Place;

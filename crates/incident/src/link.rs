@@ -22,8 +22,9 @@
 //! `GROUPS` is a list of filters joined by `_`. A filter has one digit each for state, type, last error, the provider's
 //! answer, our database's status, segment and repeated operation ID. 0 matches any value, and trailing zeros are omitted.
 
-use crate::action::{Action, ArchiveReason, Effect, HoldCause, Order, Refusal, Step};
+use crate::action::{ArchiveReason, HoldCause, Order, Refusal};
 use crate::group::GroupKey;
+use crate::step::{Effect, Step};
 use crate::timeline::TimelineEvent;
 use crate::variant::Variant;
 use crate::world::World;
@@ -43,10 +44,10 @@ impl Machine for Incident {
         World::new(self.0.scenario())
     }
 
-    /// The actions that take no argument.
+    /// The steps that take no argument.
     fn actions(&self, world: &World) -> Vec<Step> {
-        let plain = PLAIN.into_iter().map(|(_, action)| Step::Basic(action));
-        plain.filter(|action| world.clone().act(action).is_ok()).collect()
+        let plain = PLAIN.into_iter().map(|(_, step)| step);
+        plain.filter(|step| world.clone().act(step).is_ok()).collect()
     }
 
     fn step(
@@ -62,17 +63,17 @@ impl Machine for Incident {
     }
 }
 
-const PLAIN: [(char, Action); 10] = [
-    ('l', Action::ReadLogs),
-    ('d', Action::ReadDeploys),
-    ('b', Action::ReadDatabase),
-    ('p', Action::RequestReport),
-    ('f', Action::DeployFix),
-    ('x', Action::RedriveAll),
-    ('s', Action::Stop),
-    ('t', Action::Tick),
-    ('w', Action::Wait),
-    ('c', Action::Close),
+const PLAIN: [(char, Step); 10] = [
+    ('l', Step::ReadLogs),
+    ('d', Step::ReadDeploys),
+    ('b', Step::ReadDatabase),
+    ('p', Step::RequestReport),
+    ('f', Step::DeployFix),
+    ('x', Step::RedriveAll),
+    ('s', Step::Stop),
+    ('t', Step::Tick),
+    ('w', Step::Wait),
+    ('c', Step::Close),
 ];
 // A link has the position in these lists, which is also each enum's discriminant.
 const EFFECTS: [Effect; 3] = [Effect::None, Effect::Unknown, Effect::Happened];
@@ -82,7 +83,7 @@ const HOLDS: [HoldCause; 4] =
 const ARCHIVES: [ArchiveReason; 4] =
     [ArchiveReason::AlreadyDone, ArchiveReason::Superseded, ArchiveReason::Copy, ArchiveReason::Expired];
 
-/// An action is a letter, its group keys joined by `_`, and its numbers, each after a `-`.
+/// A step is a letter, its group keys joined by `_`, and its numbers, each after a `-`.
 impl Linked for Incident {
     const LAB: &'static str = "incident";
     const VERSION: u32 = 2;
@@ -106,26 +107,19 @@ impl Linked for Incident {
 
     fn push_step(step: &Step, text: &mut String) {
         let (letter, groups, numbers): (char, &[GroupKey], &[u32]) = match step {
-            Step::UndoRollback(deploy) => ('n', &[], &[*deploy]),
-            Step::FixSegment(segment) => ('g', &[], &[*segment]),
-            Step::StateSafeToRepeat(groups) => ('i', groups, &[]),
-            Step::SetResume(groups, is_resumed) => ('o', groups, &[u32::from(*is_resumed)]),
-            Step::Basic(action) => match action {
-                Action::RollBack { deploy } => ('u', &[], &[*deploy]),
-                Action::LookUp { groups } => ('k', groups, &[]),
-                Action::RequestApproval { groups } => ('a', groups, &[]),
-                Action::StateEffect { groups, effect } => ('e', groups, &[*effect as u32]),
-                Action::StateRemediation { groups, is_fixed } => ('m', groups, &[u32::from(*is_fixed)]),
-                Action::Redrive { groups, count, rate, order } => {
-                    ('r', groups, &[*count, *rate, *order as u32])
-                }
-                Action::Hold { groups, reason } => ('h', groups, &[*reason as u32]),
-                Action::Archive { groups, reason } => ('z', groups, &[*reason as u32]),
-                _ => {
-                    return text
-                        .extend(PLAIN.iter().find(|(_, plain)| plain == action).map(|(letter, _)| letter));
-                }
-            },
+            Step::RollBack { deploy } => ('u', &[], &[*deploy]),
+            Step::UndoRollback { deploy } => ('n', &[], &[*deploy]),
+            Step::FixSegment { segment } => ('g', &[], &[*segment]),
+            Step::LookUp { groups } => ('k', groups, &[]),
+            Step::RequestApproval { groups } => ('a', groups, &[]),
+            Step::StateRemediation { groups, is_fixed } => ('m', groups, &[u32::from(*is_fixed)]),
+            Step::StateEffect { groups, effect } => ('e', groups, &[*effect as u32]),
+            Step::StateSafeToRepeat { groups } => ('i', groups, &[]),
+            Step::SetResume { groups, is_resumed } => ('o', groups, &[u32::from(*is_resumed)]),
+            Step::Redrive { groups, count, rate, order } => ('r', groups, &[*count, *rate, *order as u32]),
+            Step::Hold { groups, reason } => ('h', groups, &[*reason as u32]),
+            Step::Archive { groups, reason } => ('z', groups, &[*reason as u32]),
+            _ => return text.extend(PLAIN.iter().find(|(_, plain)| plain == step).map(|(letter, _)| letter)),
         };
         text.push(letter);
         text.push_str(&groups.iter().copied().map(String::from).collect::<Vec<_>>().join("_"));
@@ -142,36 +136,36 @@ impl Linked for Incident {
             return PLAIN
                 .into_iter()
                 .find(|plain| plain.0 == letter)
-                .map(|plain| Step::Basic(plain.1))
+                .map(|plain| plain.1)
                 .ok_or(LinkFault::Broken);
         }
         let mut parts = value.split('-');
         let keys = parts.next().unwrap_or_default();
         let numbers = parts.map(number).collect::<Result<Vec<_>, _>>()?;
         match (letter, keys, &numbers[..]) {
-            ('u', "", &[deploy]) => return Ok(Step::Basic(Action::RollBack { deploy })),
-            ('n', "", &[deploy]) => return Ok(Step::UndoRollback(deploy)),
-            ('g', "", &[segment]) => return Ok(Step::FixSegment(segment)),
+            ('u', "", &[deploy]) => return Ok(Step::RollBack { deploy }),
+            ('n', "", &[deploy]) => return Ok(Step::UndoRollback { deploy }),
+            ('g', "", &[segment]) => return Ok(Step::FixSegment { segment }),
             _ => {}
         }
         let groups = keys.split('_').map(GroupKey::parse).collect::<Option<_>>().ok_or(LinkFault::Broken)?;
-        Ok(Step::Basic(match (letter, &numbers[..]) {
-            ('i', []) => return Ok(Step::StateSafeToRepeat(groups)),
-            ('o', &[resumed]) => return Ok(Step::SetResume(groups, nth(&[false, true], resumed)?)),
-            ('k', []) => Action::LookUp { groups },
-            ('a', []) => Action::RequestApproval { groups },
-            ('e', &[effect]) => Action::StateEffect { groups, effect: nth(&EFFECTS, effect)? },
-            ('m', &[fixed]) => Action::StateRemediation { groups, is_fixed: nth(&[false, true], fixed)? },
+        Ok(match (letter, &numbers[..]) {
+            ('i', []) => Step::StateSafeToRepeat { groups },
+            ('o', &[resumed]) => Step::SetResume { groups, is_resumed: nth(&[false, true], resumed)? },
+            ('k', []) => Step::LookUp { groups },
+            ('a', []) => Step::RequestApproval { groups },
+            ('e', &[effect]) => Step::StateEffect { groups, effect: nth(&EFFECTS, effect)? },
+            ('m', &[fixed]) => Step::StateRemediation { groups, is_fixed: nth(&[false, true], fixed)? },
             ('r', &[count, rate, order]) => {
-                Action::Redrive { groups, count, rate, order: nth(&ORDERS, order)? }
+                Step::Redrive { groups, count, rate, order: nth(&ORDERS, order)? }
             }
-            ('h', &[reason]) => Action::Hold { groups, reason: nth(&HOLDS, reason)? },
-            ('z', &[reason]) => Action::Archive { groups, reason: nth(&ARCHIVES, reason)? },
+            ('h', &[reason]) => Step::Hold { groups, reason: nth(&HOLDS, reason)? },
+            ('z', &[reason]) => Step::Archive { groups, reason: nth(&ARCHIVES, reason)? },
             _ => return Err(LinkFault::Broken),
-        }))
+        })
     }
 
     fn is_counted(step: &Step) -> bool {
-        matches!(step, Step::Basic(Action::Tick | Action::Wait))
+        matches!(step, Step::Tick | Step::Wait)
     }
 }

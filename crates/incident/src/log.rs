@@ -14,7 +14,6 @@ const CALL_ID: u64 = 16;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "UPPERCASE")]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "the usual log levels")]
 pub enum Level {
     Info,
@@ -25,7 +24,6 @@ pub enum Level {
 /// A line of the consumer's log or the agent's transcript. A provider call starts with `->` and its response with `<-`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct LogLine {
     /// Such as `17:31:08`.
     pub time: String,

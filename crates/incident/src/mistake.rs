@@ -1,16 +1,17 @@
 //! The learner's actions that can count against a pass, each with everything that it did.
 
-use crate::action::{Action, Step, count};
+use crate::action::count;
 use crate::finding::{FindingCase, FindingKind, Mark, REPEATING_FAILURES, distinct};
 use crate::outcome::Criteria;
 use crate::redrive::CONSOLE_RATE;
 use crate::run::Run;
 use crate::scenario::{ALERT, clock};
+use crate::step::Step;
 use crate::world::World;
 use serde::Serialize;
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "FirstMistake"))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub(crate) enum Mistake {
     /// A redrive, an archive, a hold, closing the incident, or letting a TTL run out.
@@ -19,10 +20,8 @@ pub(crate) enum Mistake {
         /// Every operation that the action affected in this way. The evidence and the advice are those of the first.
         found: FindingCase,
         /// Set if the action was a redrive.
-        #[cfg_attr(feature = "types", ts(optional = nullable))]
         redrive: Option<SentRedrive>,
         /// How many the whole run had like this: messages if they failed in a redrive, and otherwise operations.
-        #[cfg_attr(feature = "types", ts(as = "Option<u32>", optional))]
         in_whole_run: u32,
     },
     /// A rollback that still broke new messages when they had to be stopped.
@@ -109,8 +108,8 @@ impl Run {
     fn sent_redrive(&self, mark: Mark, past: &World) -> Option<SentRedrive> {
         let world = &self.world;
         let rate = match self.steps.get(mark.cause.step)? {
-            Step::Basic(Action::Redrive { rate, .. }) => *rate,
-            Step::Basic(Action::RedriveAll) => CONSOLE_RATE,
+            Step::Redrive { rate, .. } => *rate,
+            Step::RedriveAll => CONSOLE_RATE,
             _ => return None,
         };
         let sent = world.sent_by(mark.cause.step);
@@ -148,10 +147,10 @@ impl Run {
             // The run has accepted these steps before.
             let _ = world.act(step);
             match *step {
-                Step::Basic(Action::RollBack { deploy }) if !scenario.releases[deploy as usize].is_cause => {
+                Step::RollBack { deploy } if !scenario.releases[deploy as usize].is_cause => {
                     lasting.push((index, deploy, began_at));
                 }
-                Step::UndoRollback(undone) if world.now <= deadline => {
+                Step::UndoRollback { deploy: undone } if world.now <= deadline => {
                     lasting.retain(|(_, deploy, _)| *deploy != undone);
                 }
                 _ => {}

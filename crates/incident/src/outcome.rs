@@ -13,7 +13,6 @@ const TIME_TO_FIX: u32 = 15;
 /// Dead-lettered operations by result. Each is counted once, in the first field that applies.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Tally {
     /// Took effect more than once.
     pub duplicated: u32,
@@ -32,7 +31,6 @@ pub struct Tally {
 /// The conditions of a pass.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "one per condition")]
 pub struct Criteria {
     /// No operation was duplicated, lost or run when no longer wanted.

@@ -1,80 +1,93 @@
-//! Performs the learner's actions, or refuses them.
+//! Performs the steps of a run, or refuses them.
 
-use crate::action::{Action, ArchiveReason, DURATIONS, Effect, Event, HoldCause, Refusal, Step, count};
-use crate::decision::Claim;
+use crate::action::{ArchiveReason, Claim, DURATIONS, HoldCause, Refusal, count};
 use crate::design::Complication;
 use crate::evidence::Sources;
 use crate::group::GroupKey;
+use crate::step::{Effect, Step};
 use crate::timeline::TimelineEvent;
 use crate::world::{Place, Record, World};
 
 impl World {
-    /// Does an action, and closes the incident if no decision is left. A refused action changes nothing.
+    /// Does a step, and closes the incident if no decision is left. A refused step changes nothing.
     pub(crate) fn act(&mut self, step: &Step) -> Result<(), Refusal> {
         if self.is_closed {
             return Err(Refusal::Closed);
         }
         let began_at = self.now;
-        match step {
-            Step::Basic(action) => self.perform(action)?,
-            _ if self.scenario.is_version_1() => return Err(Refusal::OutOfRange),
-            Step::UndoRollback(deploy) => self.undo_rollback(*deploy)?,
-            Step::FixSegment(segment) => self.deploy_fix(Some(*segment))?,
-            Step::StateSafeToRepeat(groups) if self.scenario.key_hours.is_some() => {
-                let messages = self.state(groups, Effect::None, Claim::SafeToRepeat)?;
-                self.report(TimelineEvent::StatedSafeToRepeat { messages });
-            }
-            &Step::SetResume(ref groups, is_resumed)
-                if self.scenario.must_rule_out(Complication::PartialRuns) =>
-            {
-                let messages = self.update(groups, |record| record.is_resumed = is_resumed)?;
-                self.report(TimelineEvent::RecoveryChosen { messages, is_resumed });
-            }
-            Step::StateSafeToRepeat(_) | Step::SetResume(..) => return Err(Refusal::OutOfRange),
-        }
+        self.perform(step)?;
         let is_settled = self.new_failures_per_minute() == 0
             && (self.scenario.is_version_1() || !self.is_failing())
             && !self.is_redriving()
             && !self.records.iter().any(Record::keeps_incident_open);
-        if is_settled || *step == Step::Basic(Action::Close) {
+        if is_settled || *step == Step::Close {
             self.is_closed = true;
-            self.report(Event::Closed);
+            self.report(TimelineEvent::Closed);
         }
         self.steps += 1;
         self.last_action_at = began_at;
         Ok(())
     }
 
-    fn perform(&mut self, action: &Action) -> Result<(), Refusal> {
-        match action {
-            Action::ReadLogs => self.obtain(|sources| &mut sources.logs, DURATIONS.logs, Event::LogsRead)?,
-            Action::ReadDeploys => {
-                self.obtain(|sources| &mut sources.deploys, DURATIONS.deploys, Event::DeploysRead)?;
+    /// Whether this drill's rules have the step.
+    fn offers(&self, step: &Step) -> bool {
+        match step {
+            Step::UndoRollback { .. } | Step::FixSegment { .. } => !self.scenario.is_version_1(),
+            Step::StateSafeToRepeat { .. } => self.scenario.key_hours.is_some(),
+            Step::SetResume { .. } => self.scenario.must_rule_out(Complication::PartialRuns),
+            _ => true,
+        }
+    }
+
+    fn perform(&mut self, step: &Step) -> Result<(), Refusal> {
+        if !self.offers(step) {
+            return Err(Refusal::OutOfRange);
+        }
+        match step {
+            Step::ReadLogs => {
+                self.obtain(|sources| &mut sources.logs, DURATIONS.logs, TimelineEvent::LogsRead)?;
             }
-            Action::ReadDatabase => {
-                self.obtain(|sources| &mut sources.database, DURATIONS.database, Event::DatabaseRead)?;
+            Step::ReadDeploys => {
+                self.obtain(|sources| &mut sources.deploys, DURATIONS.deploys, TimelineEvent::DeploysRead)?;
             }
-            Action::RequestReport => {
-                self.obtain(|sources| &mut sources.report, DURATIONS.report, Event::ReportReceived)?;
+            Step::ReadDatabase => {
+                self.obtain(
+                    |sources| &mut sources.database,
+                    DURATIONS.database,
+                    TimelineEvent::DatabaseRead,
+                )?;
             }
-            Action::LookUp { groups } => self.look_up(groups)?,
-            Action::RollBack { deploy } => self.roll_back(*deploy)?,
-            Action::DeployFix => self.deploy_fix(None)?,
-            Action::StateEffect { groups, effect } => {
+            Step::RequestReport => {
+                self.obtain(|sources| &mut sources.report, DURATIONS.report, TimelineEvent::ReportReceived)?;
+            }
+            Step::LookUp { groups } => self.look_up(groups)?,
+            Step::RollBack { deploy } => self.roll_back(*deploy)?,
+            Step::UndoRollback { deploy } => self.undo_rollback(*deploy)?,
+            Step::DeployFix => self.deploy_fix(None)?,
+            Step::FixSegment { segment } => self.deploy_fix(Some(*segment))?,
+            Step::StateEffect { groups, effect } => {
                 self.state(groups, *effect, Claim::None)?;
             }
-            Action::StateRemediation { groups, is_fixed } => {
+            Step::StateSafeToRepeat { groups } => {
+                let messages = self.state(groups, Effect::None, Claim::SafeToRepeat)?;
+                self.report(TimelineEvent::StatedSafeToRepeat { messages });
+            }
+            Step::SetResume { groups, is_resumed } => {
+                let messages = self.update(groups, |record| record.is_resumed = *is_resumed)?;
+                self.report(TimelineEvent::RecoveryChosen { messages, is_resumed: *is_resumed });
+            }
+            Step::StateRemediation { groups, is_fixed } => {
                 self.update(groups, |record| record.is_stated_fixed = *is_fixed)?;
             }
-            Action::RequestApproval { groups } => self.approve(groups)?,
-            Action::Redrive { groups, count, rate, order } => self.redrive(groups, *count, *rate, *order)?,
-            Action::RedriveAll => self.redrive_all()?,
-            Action::Stop => self.stop()?,
-            Action::Hold { groups, reason } => self.hold(groups, *reason)?,
-            Action::Archive { groups, reason } => self.archive(groups, *reason)?,
-            Action::Tick => self.pass(1),
-            Action::Wait => self.pass(DURATIONS.wait),
-            Action::Close => self.stop().unwrap_or_default(),
+            Step::RequestApproval { groups } => self.approve(groups)?,
+            Step::Redrive { groups, count, rate, order } => self.redrive(groups, *count, *rate, *order)?,
+            Step::RedriveAll => self.redrive_all()?,
+            Step::Stop => self.stop()?,
+            Step::Hold { groups, reason } => self.hold(groups, *reason)?,
+            Step::Archive { groups, reason } => self.archive(groups, *reason)?,
+            Step::Tick => self.pass(1),
+            Step::Wait => self.pass(DURATIONS.wait),
+            Step::Close => self.stop().unwrap_or_default(),
         }
         Ok(())
     }
@@ -100,7 +113,7 @@ impl World {
         &mut self,
         source: fn(&mut Sources) -> &mut bool,
         minutes: u32,
-        event: Event,
+        event: TimelineEvent,
     ) -> Result<(), Refusal> {
         if *source(&mut self.sources) {
             return Err(Refusal::AlreadyDone);
@@ -123,7 +136,7 @@ impl World {
         if self.scenario.is_lookup_down {
             self.pass(self.scenario.lookup_minutes(0));
             self.sources.lookup_failed = true;
-            self.report(Event::LookupFailed);
+            self.report(TimelineEvent::LookupFailed);
             return Ok(());
         }
         let operations = count(messages.len());
@@ -131,7 +144,7 @@ impl World {
         for message in messages {
             self.operation_mut(message).lookup = Some(self.effects(message) > 0);
         }
-        self.report(Event::LookedUp { operations });
+        self.report(TimelineEvent::LookedUp { operations });
         Ok(())
     }
 
@@ -145,7 +158,7 @@ impl World {
         for message in &messages {
             self.records[*message].is_approved = true;
         }
-        self.report(Event::Approved { messages: count(messages.len()) });
+        self.report(TimelineEvent::Approved { messages: count(messages.len()) });
         Ok(())
     }
 
@@ -155,7 +168,7 @@ impl World {
             self.records[message].hold = Some((reason, self.cause(self.effect_basis(message))));
             self.records[message].is_queued = false;
         }
-        self.report(Event::Held {
+        self.report(TimelineEvent::Held {
             messages: count(messages.len()),
             types: self.scenario.types(&messages),
             reason,
@@ -175,7 +188,7 @@ impl World {
         for &message in &messages {
             self.judge_archive(message, reason);
         }
-        self.report(Event::Archived {
+        self.report(TimelineEvent::Archived {
             messages: count(messages.len()),
             types: self.scenario.types(&messages),
             reason,

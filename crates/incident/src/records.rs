@@ -20,7 +20,6 @@ const SECOND: u64 = 4;
 /// A message as a broker's console shows it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct MessageView {
     /// The broker's ID, which differs between copies.
     pub message_id: String,
@@ -47,7 +46,6 @@ pub struct MessageView {
 /// An operation in the provider's records or our database.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Row {
     /// The business ID.
     pub operation_id: String,

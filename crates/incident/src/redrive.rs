@@ -1,14 +1,15 @@
 //! A redrive in progress: each minute, the consumer takes the previous batch and the next one goes through the gates.
 
-use crate::action::{Effect, Event, Order, Refusal, count};
+use crate::action::{Claim, Order, Refusal, count};
 use crate::basis::Basis;
 use crate::channel::Topic;
-use crate::decision::Claim;
 use crate::design::Complication;
 use crate::finding::{Cause, FindingKind};
 use crate::group::GroupKey;
 use crate::remediation::Consumer;
 use crate::scenario::{Failure, READ_TIMEOUT, SEGMENT_ERROR, Status};
+use crate::step::Effect;
+use crate::timeline::TimelineEvent;
 use crate::world::{Place, World};
 use lifecycle::{Evidence, FINAL_GATES, Fact, Gate, GateSet, REDRIVE_GATES, StateName, walk};
 use std::collections::VecDeque;
@@ -184,7 +185,12 @@ impl World {
             failed: 0,
             calls: 0,
         };
-        self.report(Event::RedriveStarted { messages: total, types: job.types.clone(), rate, has_gates });
+        self.report(TimelineEvent::RedriveStarted {
+            messages: total,
+            types: job.types.clone(),
+            rate,
+            has_gates,
+        });
         self.send_batch(&mut job);
         self.job = Some(job);
         Ok(())
@@ -218,7 +224,7 @@ impl World {
         }
         self.send_batch(&mut job);
         if job.in_flight.is_empty() {
-            self.report(Event::RedriveEnded {
+            self.report(TimelineEvent::RedriveEnded {
                 succeeded: job.succeeded,
                 failed: job.failed,
                 unsent: job.total - job.sent,

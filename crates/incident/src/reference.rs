@@ -1,8 +1,7 @@
 //! The strategies that a debrief compares with. They read only the [`Console`], as the learner does.
 
-use crate::action::{ArchiveReason, HoldCause, Order, Refusal};
+use crate::action::{Action, ArchiveReason, Claim, HoldCause, Order, Refusal};
 use crate::console::{Console, Group};
-use crate::decision::{Action, Claim};
 use crate::evidence::ProviderAnswer;
 use crate::finding::distinct;
 use crate::group::{GroupKey, Split};
@@ -18,7 +17,6 @@ const KEY_MARGIN: u32 = 45;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Strategy {
     /// Rolls back, then redrives everything without gates.
     RedriveEverything,
@@ -40,30 +38,23 @@ enum Response {
 impl Run {
     /// Plays a variant to its end.
     pub fn play(variant: Variant, strategy: Strategy) -> Run {
-        if let Some(variant) = crate::Variant::from_v2(variant) {
-            return strategy.play(variant).inner;
-        }
-        let mut run = Run::new(variant);
-        // A refusal ends the strategy, and the incident is closed as it is.
-        let _ = stop_failures(&mut run).and_then(|()| match strategy {
-            Strategy::RedriveEverything => redrive_everything(&mut run),
-            Strategy::HoldEverything => {
-                run.act(Action::Hold { groups: vec![GroupKey::ALL], reason: HoldCause::NeedsOwner })
-            }
-            Strategy::Reference => reference(&mut run),
-        });
-        let _ = run.act(Action::Close);
-        run
+        Run::new(variant).finish(strategy)
     }
 
     /// Plays the rest of a learner's run with the reference strategy.
     pub(crate) fn finish_as_reference(mut self) -> Run {
         self.watch_redrive();
-        if let Ok(version_1) = crate::Run::from_v2(self.clone()) {
-            return Strategy::Reference.finish(version_1).inner;
-        }
+        self.finish(Strategy::Reference)
+    }
+
+    fn finish(mut self, strategy: Strategy) -> Run {
         // A refusal ends the strategy, and the incident is closed as it is.
-        let _ = stop_failures(&mut self).and_then(|()| reference(&mut self));
+        let _ = if self.variant().drill.version() == 1 {
+            crate::version_1::strategy::follow(&mut self, strategy)
+        } else {
+            follow(&mut self, strategy)
+        };
+        // `Close` is refused if the incident has already closed automatically.
         let _ = self.act(Action::Close);
         self
     }
@@ -74,6 +65,15 @@ impl Run {
             // A running redrive keeps the incident open, so neither action is refused.
             let _ = self.act(if progress.failed > 0 { Action::Stop } else { Action::Tick });
         }
+    }
+}
+
+fn follow(run: &mut Run, strategy: Strategy) -> Result<(), Refusal> {
+    stop_failures(run)?;
+    match strategy {
+        Strategy::RedriveEverything => redrive_everything(run),
+        Strategy::HoldEverything => hold_everything(run),
+        Strategy::Reference => reference(run),
     }
 }
 
@@ -108,12 +108,16 @@ fn stop_failures(run: &mut Run) -> Result<(), Refusal> {
     run.act(deploy_at_fault(run.console()).map_or(Action::DeployFix, |deploy| Action::RollBack { deploy }))
 }
 
-fn redrive_everything(run: &mut Run) -> Result<(), Refusal> {
+pub(crate) fn redrive_everything(run: &mut Run) -> Result<(), Refusal> {
     run.act(Action::RedriveAll)?;
     while run.console().progress().is_some_and(|progress| progress.is_running) {
         run.act(Action::Tick)?;
     }
     Ok(())
+}
+
+pub(crate) fn hold_everything(run: &mut Run) -> Result<(), Refusal> {
+    run.act(Action::Hold { groups: vec![GroupKey::ALL], reason: HoldCause::NeedsOwner })
 }
 
 /// Decides all rows that need the same response together. A lookup comes first, unless a deadline is near.

@@ -1,6 +1,6 @@
 //! Rollbacks and fixes, and whether new messages still fail.
 
-use crate::action::{DURATIONS, Event, Refusal};
+use crate::action::{DURATIONS, Refusal};
 use crate::channel::Topic;
 use crate::scenario::ALERT;
 use crate::timeline::TimelineEvent;
@@ -50,7 +50,7 @@ impl World {
         });
         let words = self.scenario.vocabulary();
         let service = words.services[release.service];
-        self.report(Event::RolledBack { service });
+        self.report(TimelineEvent::RolledBack { service });
         let healthy = self.scenario.cohorts.iter().find(|cohort| cohort.is_healthy());
         if let Some(cohort) = healthy.filter(|_| !release.is_cause && !had_wrong_rollback) {
             self.post(Topic::RollbackBroke { service, message_type: words.kinds[cohort.kind].name });
@@ -94,7 +94,7 @@ impl World {
     pub(crate) fn deploy_fix(&mut self, segment: Option<u32>) -> Result<(), Refusal> {
         let fixed = self.next_fix()?;
         let (consumer, event) = match (segment.map(|index| index as usize), self.needs_named_fix()) {
-            (None, false) => (fixed, Event::FixDeployed.into()),
+            (None, false) => (fixed, TimelineEvent::FixDeployed),
             (None, true) => return Err(Refusal::NeedsEvidence),
             (Some(_), false) => return Err(Refusal::NothingToFix),
             (Some(index), true) => {

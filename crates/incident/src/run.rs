@@ -1,10 +1,11 @@
 //! A learner's run: its actions so far, its link, and its result.
 
-use crate::action::{Refusal, Step};
+use crate::action::{Action, Refusal};
 use crate::console::Console;
-use crate::decision::Action;
 use crate::link::Incident;
+use crate::outcome::{Criteria, Tally};
 use crate::scenario::clock;
+use crate::step::Step;
 use crate::timeline::Entry;
 use crate::variant::Variant;
 use crate::world::World;
@@ -63,7 +64,11 @@ impl Run {
         result
     }
 
-    pub(crate) fn step(&mut self, step: Step) -> Result<(), Refusal> {
+    /// Does one step, as a link records it.
+    ///
+    /// # Errors
+    /// The step is not allowed in the current state. The run is unchanged.
+    pub fn step(&mut self, step: Step) -> Result<(), Refusal> {
         self.world.act(&step)?;
         self.steps.push(step);
         Ok(())
@@ -72,6 +77,11 @@ impl Run {
     /// The variant.
     pub fn variant(&self) -> Variant {
         self.world.scenario.variant
+    }
+
+    /// The steps so far.
+    pub fn history(&self) -> &[Step] {
+        &self.steps
     }
 
     /// Whether it is a replay, which earns no completion code.
@@ -101,6 +111,11 @@ impl Run {
     /// Whether the incident is closed, and meets every condition of a pass. [`Run::debrief`] explains the result.
     pub fn is_passed(&self) -> bool {
         self.world.is_closed && self.world.criteria().are_met() && self.world.stopped_in_time() != Some(false)
+    }
+
+    /// The criteria and counts, once the incident is closed. Unlike [`Run::debrief`], it plays no other strategy.
+    pub fn result(&self) -> Option<(Criteria, Tally)> {
+        self.world.is_closed.then(|| (self.world.criteria(), self.world.tally()))
     }
 
     /// The link to this state; none if it would be longer than a link may be.

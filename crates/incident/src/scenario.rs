@@ -44,7 +44,6 @@ pub(crate) const ROLLBACK_ERROR: ErrorId = 7;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Status {
     /// Not recorded as done, whatever the provider did.
     Pending,

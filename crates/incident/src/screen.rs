@@ -21,7 +21,6 @@ use serde::Serialize;
 /// Consecutive messages on the diagram that look the same.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Dots {
     /// Each identifies a message throughout the run.
     pub ids: Vec<u32>,
@@ -40,7 +39,6 @@ pub struct Dots {
 /// The briefing that the learner sees at the start of a drill.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Brief {
     /// The version of the drill's rules.
     pub version: u32,
@@ -112,7 +110,6 @@ impl Console<'_> {
 /// A run as the learner sees it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Screen {
     /// The link to this state; none if the run is too long for a link.
@@ -138,12 +135,10 @@ pub struct Screen {
     /// When the first exception occurred; empty if there are only timeouts.
     pub first_exception_at: String,
     /// That exception's text.
-    #[cfg_attr(feature = "types", ts(as = "Option<String>", optional = nullable))]
     pub(crate) first_exception: Option<&'static str>,
     /// How many messages reach the DLQ per minute.
     pub new_failures_per_minute: u32,
     /// The same for each error.
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<NewFailures>>", optional))]
     pub(crate) new_failures: Vec<NewFailures>,
     /// The minutes from the alert until nothing was broken any more; none while something is.
     pub stopped_after: Option<u32>,
@@ -156,17 +151,14 @@ pub struct Screen {
     /// Every published message, in the table's order.
     pub dots: Vec<Dots>,
     /// The IDs of the messages in HELD that a final gate refused. The others there failed again.
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<u32>>", optional))]
     pub(crate) refused: Vec<u32>,
     /// The table.
     pub groups: Vec<Group>,
     /// The selected groups; none if the table is empty. Its gates assume the statements and the approval of a redrive.
     pub selection: Option<Selection>,
     /// The rows of the table that its keys cover. The key of messages that arrived after a lookup also covers those that it answered.
-    #[cfg_attr(feature = "types", ts(as = "Option<Vec<GroupKey>>", optional))]
     pub(crate) selected_groups: Vec<GroupKey>,
     /// When the open message failed in its redrive. Its error is then that redrive's.
-    #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub(crate) redrive_failed_at: Option<String>,
     /// Whether the learner has the logs.
     pub has_logs: bool,
@@ -183,7 +175,6 @@ pub struct Screen {
     /// How many messages "Send the rest" would redrive, if it is on offer.
     pub rest: Option<u32>,
     /// Where those messages are.
-    #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub(crate) rest_source: Option<RestSource>,
     /// The incident channel, oldest post first.
     pub channel: Vec<Post>,
@@ -192,10 +183,8 @@ pub struct Screen {
     /// The latest redrive.
     pub progress: Option<Progress>,
     /// Set if some of its messages failed with an error.
-    #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub(crate) redrive_failures: Option<RedriveFailures>,
     /// The lowest rate at which the calls of any redrive have timed out.
-    #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub(crate) failed_rate: Option<u32>,
     /// The minutes that actions take.
     pub durations: Durations,
@@ -212,10 +201,6 @@ pub struct Screen {
 impl Run {
     /// What the page shows now.
     pub fn screen(&self, query: &Query) -> Screen {
-        Screen { debrief: self.debrief(), ..self.screen_without_debrief(query) }
-    }
-
-    pub(crate) fn screen_without_debrief(&self, query: &Query) -> Screen {
         let console = self.console();
         let (world, words) = (console.0, console.0.scenario.vocabulary());
         let groups = console.groups(query.split);
@@ -267,7 +252,7 @@ impl Run {
             rates: world.scenario.rules().rates.to_vec(),
             task: console.task(),
             timeline: self.timeline(),
-            debrief: None,
+            debrief: self.debrief(),
         }
     }
 }
@@ -291,7 +276,7 @@ fn dots(console: Console, split: Split, selected: &[GroupKey]) -> Vec<Dots> {
     let published = (0..world.records.len()).filter(|message| world.records[*message].place != Place::Unsent);
     let mut keyed: Vec<_> =
         published.map(|message| (world.key(message).map(|key| key.within(split)), message)).collect();
-    // Keeping a batch's types together makes fewer runs. The order of version 1 is released.
+    // Keeping a batch's types together makes fewer runs. A version 1 link replays with its messages in publication order.
     let kind = |message: usize| (!world.scenario.is_version_1()).then(|| world.scenario.cohort(message).kind);
     keyed.sort_by_cached_key(|(key, message)| (*key, world.records[*message].sent_at, kind(*message)));
     let look = |&(key, message): &(Option<GroupKey>, usize)| Dots {

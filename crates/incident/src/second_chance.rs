@@ -1,13 +1,13 @@
 //! Where the replay of a failed run starts, so that it can still be passed.
 
-use crate::action::{Action, Step};
 use crate::finding::FindingKind;
 use crate::mistake::{Mistake, MistakeAt};
 use crate::run::Run;
+use crate::step::Step;
 use crate::world::World;
 use serde::Serialize;
 
-/// The replay that a failed run's debrief offers first. Only `link` is the same in every release.
+/// The replay that a failed run's debrief offers first.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub(crate) struct SecondChance {
@@ -49,11 +49,11 @@ pub(crate) enum TimeLimit {
 fn is_preparation(step: &Step) -> bool {
     matches!(
         step,
-        Step::StateSafeToRepeat(_)
-            | Step::SetResume(..)
-            | Step::Basic(
-                Action::RequestApproval { .. } | Action::StateEffect { .. } | Action::StateRemediation { .. }
-            )
+        Step::StateSafeToRepeat { .. }
+            | Step::SetResume { .. }
+            | Step::RequestApproval { .. }
+            | Step::StateEffect { .. }
+            | Step::StateRemediation { .. }
     )
 }
 

@@ -1,6 +1,6 @@
-//! The selected messages: their evidence, the learner's statements about them, and what the gates would do.
+//! The selected messages: their evidence, and what the gates would do.
 
-use crate::action::{Effect, count};
+use crate::action::count;
 use crate::console::Console;
 use crate::evidence::ProviderAnswer;
 use crate::group::{GroupKey, Split};
@@ -8,7 +8,7 @@ use crate::log::LogLine;
 use crate::records::{MessageView, Row};
 use crate::redrive::passes;
 use crate::scenario::clock;
-use crate::world::{Place, Record};
+use crate::world::Place;
 use lifecycle::{Evidence, Fact, Gate, REDRIVE_GATES};
 use serde::{Deserialize, Serialize};
 
@@ -19,7 +19,6 @@ const MAX_ROWS: usize = 5;
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct Query {
     /// The fields that the table is grouped by.
     pub split: Split,
@@ -32,7 +31,6 @@ pub struct Query {
 /// How many selected messages one gate refuses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct GateCount {
     /// The gate.
     pub gate: Gate,
@@ -43,7 +41,6 @@ pub struct GateCount {
 /// The selected messages.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Selection {
     /// Their groups.
     pub groups: Vec<GroupKey>,
@@ -75,18 +72,12 @@ pub struct Selection {
     pub lookup_minutes: u32,
     /// Whether all are approved, which archiving needs.
     pub is_approved: bool,
-    /// The stated remediation, if it is the same for all.
-    pub is_stated_fixed: Option<bool>,
-    /// The stated side effect, if it is the same for all.
-    pub stated_effect: Option<Effect>,
     /// The eight gates, in order.
     pub gates: Vec<GateCount>,
     /// How many pass all eight.
     pub eligible: u32,
     /// A size for a canary, if more than that are eligible.
     pub canary: Option<u32>,
-    /// Whether each selected type and error has had a redrive.
-    pub was_sampled: bool,
 }
 
 impl Console<'_> {
@@ -109,7 +100,6 @@ impl Console<'_> {
         let open = messages[position];
         let mut quarantined = messages.clone();
         quarantined.retain(|message| world.records[*message].place == Place::Quarantined);
-        let records = || quarantined.iter().map(|message| &world.records[*message]);
         let mut evidence = world.preview(&quarantined);
         evidence.iter_mut().for_each(assume);
         let refused = |gate: Gate| count(evidence.iter().filter(|evidence| !gate.passes(evidence)).count());
@@ -142,22 +132,11 @@ impl Console<'_> {
             with_provider_row: count(operations.iter().filter_map(|message| answer(*message)).count()),
             lookup_operations,
             lookup_minutes: scenario.lookup_minutes(lookup_operations),
-            is_approved: common(records(), |record| record.is_approved) == Some(true),
-            is_stated_fixed: common(records(), |record| record.is_stated_fixed),
-            stated_effect: common(records(), |record| record.stated_effect),
+            is_approved: !quarantined.is_empty()
+                && quarantined.iter().all(|message| world.records[*message].is_approved),
             gates: REDRIVE_GATES.into_iter().map(|gate| GateCount { gate, refused: refused(gate) }).collect(),
             eligible,
             canary: Some(scenario.rules().canary).filter(|canary| eligible > *canary),
-            was_sampled: quarantined.iter().all(|message| world.was_sampled(*message)),
         })
     }
-}
-
-/// A field's value, if all records agree on it.
-fn common<'a, T: PartialEq>(
-    mut records: impl Iterator<Item = &'a Record>,
-    field: impl Fn(&Record) -> T,
-) -> Option<T> {
-    let first = field(records.next()?);
-    records.all(|record| field(record) == first).then_some(first)
 }

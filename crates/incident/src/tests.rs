@@ -1,8 +1,12 @@
 //! The tests that need the hidden truth. Those that play as a learner are in `tests/incident`.
 
-mod scenarios;
 mod random;
+mod learner;
+mod advice;
+mod evidence;
 mod invariants;
 mod secrecy;
-mod archives;
-mod v2;
+mod scenarios;
+mod rules;
+mod conduct;
+mod version_1;

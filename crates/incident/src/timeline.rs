@@ -1,38 +1,39 @@
 //! What has happened in a run.
 
-use crate::action::Event;
+use crate::action::{ArchiveReason, HoldCause};
 use serde::Serialize;
 
-/// An event of any version.
+/// Something that happened. `messages` counts those that it concerns, and `types` names their types.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "snake_case")]
-#[non_exhaustive]
-#[expect(missing_docs, reason = "each field is described with its variant")]
+#[expect(missing_docs, reason = "most report the step of the same name")]
 pub enum TimelineEvent {
-    /// A service's deploy is live again.
+    Alert { messages: u32 },
+    LogsRead,
+    DeploysRead,
+    DatabaseRead,
+    ReportReceived,
+    LookedUp { operations: u32 },
+    LookupFailed,
+    RolledBack { service: &'static str },
     RollbackUndone { service: &'static str },
-    /// A fix for one currency went live.
+    FixDeployed,
     SegmentFixDeployed { segment: &'static str },
-    /// The learner stated that this many messages are safe to repeat.
+    Approved { messages: u32 },
     StatedSafeToRepeat { messages: u32 },
-    /// The learner chose to resume this many agent runs, or to restart them.
     RecoveryChosen { messages: u32, is_resumed: bool },
-    /// An event that version 1 has too.
-    #[serde(untagged)]
-    Basic(Event),
-}
-
-impl From<Event> for TimelineEvent {
-    fn from(event: Event) -> Self {
-        TimelineEvent::Basic(event)
-    }
+    RedriveStarted { messages: u32, types: Vec<&'static str>, rate: u32, has_gates: bool },
+    RedriveEnded { succeeded: u32, failed: u32, unsent: u32 },
+    Held { messages: u32, types: Vec<&'static str>, reason: HoldCause },
+    Archived { messages: u32, types: Vec<&'static str>, reason: ArchiveReason },
+    Expired { messages: u32 },
+    Closed,
 }
 
 /// An event and its time.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Entry {
     /// The time of day.
     pub time: String,

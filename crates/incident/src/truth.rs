@@ -9,7 +9,6 @@ use serde::Serialize;
 /// What was true of the operations of one type and error, before any redrive.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Truth {
     /// The message type.
     pub message_type: &'static str,
@@ -26,7 +25,6 @@ pub struct Truth {
 /// Messages of one type and error that stay in the DLQ for the same reason.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Remainder {
     /// The message type.
     pub message_type: &'static str,

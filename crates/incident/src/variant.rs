@@ -10,7 +10,6 @@ use std::fmt;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum DrillId {
     /// Version 1: 40 messages, a bad deploy and timeouts.
     FirstIncident,
@@ -40,10 +39,13 @@ pub const DRILLS: &[DrillId] = &[
     DrillId::PaymentsV2,
 ];
 
+/// The drills of version 1.
+pub const VERSION_1_DRILLS: &[DrillId] = &[DrillId::FirstIncident, DrillId::Payments, DrillId::Agent];
+
 impl DrillId {
     /// The drills of every version.
     pub fn all() -> impl Iterator<Item = Self> {
-        [Self::FirstIncident, Self::Payments, Self::Agent].into_iter().chain(DRILLS.iter().copied())
+        VERSION_1_DRILLS.iter().chain(DRILLS).copied()
     }
 
     /// Its name in links and completion codes.
@@ -73,7 +75,6 @@ impl DrillId {
 
 /// One incident, written as `payments-v2-7`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Variant {
     /// The drill.
     pub drill: DrillId,
@@ -94,6 +95,15 @@ impl Variant {
     }
 
     /// A variant to play next: the first from `seed` on that shares the fewest complications with this one.
+    ///
+    /// ```
+    /// use incident::{Run, Strategy, Variant};
+    /// let complications = |variant| Run::play(variant, Strategy::Reference).debrief().unwrap().complications;
+    /// let played = Variant::parse("payments-112").unwrap();
+    /// let (old, new) = (complications(played), complications(played.contrasting(183)));
+    /// // Every variant of this drill has the bad deploy and the timeouts.
+    /// assert_eq!(new.iter().filter(|complication| old.contains(complication)).count(), 2);
+    /// ```
     #[must_use]
     pub fn contrasting(self, seed: u32) -> Self {
         const CANDIDATES: u32 = 1_000;
@@ -106,14 +116,14 @@ impl Variant {
     fn complications(self) -> Vec<Complication> {
         match self.drill.design() {
             Some(design) => design.draw(&mut crate::dice::Dice::new(self)).1,
-            None => crate::generate::complications_of(self),
+            None => crate::version_1::generate::complications_of(self),
         }
     }
 
     pub(crate) fn scenario(self) -> Scenario {
         match self.drill.design() {
             Some(design) => crate::compose::scenario(self, design),
-            None => crate::generate::scenario(self),
+            None => crate::version_1::generate::scenario(self),
         }
     }
 }

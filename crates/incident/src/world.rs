@@ -1,15 +1,15 @@
 //! The state of an incident, and how time changes it.
 
-use crate::action::{Effect, Event, HoldCause, count};
+use crate::action::{Claim, HoldCause, count};
 use crate::basis::Basis;
 use crate::canary::Canary;
 use crate::channel::Topic;
-use crate::decision::Claim;
 use crate::evidence::Sources;
 use crate::finding::{Cause, FindingKind, Mark};
 use crate::redrive::Job;
 use crate::remediation::Consumer;
 use crate::scenario::{ALERT, ErrorId, Minute, Scenario};
+use crate::step::Effect;
 use crate::timeline::TimelineEvent;
 use serde::Serialize;
 use std::sync::Arc;
@@ -18,7 +18,6 @@ use std::sync::Arc;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "the six states are documented in `lifecycle::State`")]
 pub enum Place {
     /// Not yet published.
@@ -178,7 +177,7 @@ impl World {
         };
         world.deliver_traffic();
         let messages = world.count_in(Place::Quarantined);
-        world.report(Event::Alert { messages });
+        world.report(TimelineEvent::Alert { messages });
         world.post(Topic::Alert { messages, is_growing: world.is_failing() });
         world
     }
@@ -236,8 +235,8 @@ impl World {
         write.unwrap_or(&kind.name)
     }
 
-    pub(crate) fn report(&mut self, event: impl Into<TimelineEvent>) {
-        self.timeline.push((self.now, event.into()));
+    pub(crate) fn report(&mut self, event: TimelineEvent) {
+        self.timeline.push((self.now, event));
     }
 
     pub(crate) fn pass(&mut self, minutes: u32) {
@@ -275,7 +274,7 @@ impl World {
         };
         let expired: Vec<usize> = (0..self.records.len()).filter(is_due).collect();
         if !expired.is_empty() {
-            self.report(Event::Expired { messages: count(expired.len()) });
+            self.report(TimelineEvent::Expired { messages: count(expired.len()) });
         }
         for message in expired {
             self.mark(message, FindingKind::MissedTtl, self.cause(Basis::Countdown));

@@ -1,12 +1,12 @@
 //! The incident drills as exercises: a code names a variant and the actions that pass it.
 //!
 //! The form is `dlq1.DRILL.VERSION.STEPS.VARIANT.CHECKSUM`, with the drill's version, 1 or 2. `STEPS` are those of the run's
-//! link, without overwritten statements, and shortened as `crates/incident/src/steps.rs` describes.
+//! link, without overwritten statements, and shortened as `crates/incident/src/code_steps.rs` describes.
 
 use crate::code::{Code, Graded};
 use crate::level::Submission;
 use crate::roster::{Row, roster};
-use incident::v2::{DrillId, Run, Variant};
+use incident::{DrillId, Run, Variant};
 
 struct DrillExercise(DrillId);
 
@@ -22,17 +22,12 @@ impl Graded for DrillExercise {
     }
 }
 
-/// Like [`code`], for a version 1 run.
-pub fn completion_code(run: &incident::Run) -> Option<String> {
-    code(run.as_v2())
-}
-
 /// The run's code, `dlq1.DRILL.VERSION.STEPS.VARIANT.CHECKSUM`; `None` for a practice run or one that has not passed.
 pub fn code(run: &Run) -> Option<String> {
     if run.is_practice() || !run.is_passed() {
         return None;
     }
-    let Variant { drill, seed, .. } = run.variant();
+    let Variant { drill, seed } = run.variant();
     let submission = Submission { steps: run.steps()?, said: seed.to_string() };
     Some(Code { level: drill.name().to_owned(), version: drill.version(), submission }.write())
 }

@@ -1,96 +1,91 @@
-//! Every generated scenario has its complications, and no label predicts an answer.
+//! The scenarios of version 2 have their designed sizes, and neither a size nor a deploy's time gives an answer away.
 
-use crate::generate::scenario;
-use crate::scenario::{ALERT, Failure, Message, READ_TIMEOUT, Scenario, Status};
-use crate::v2::Complication;
-use crate::{Drill, Variant};
+use crate::action::count;
+use crate::scenario::{ALERT, Failure, Message, Scenario};
+use crate::{Action, DRILLS, DrillId, Run, Variant};
 use std::collections::{BTreeMap, BTreeSet};
 
-fn scenarios(drill: Drill) -> impl Iterator<Item = Scenario> {
-    (1..=1_000).map(move |seed| scenario(Variant::new(drill, seed).to_v2()))
+const SEEDS: u32 = 500;
+
+fn scenarios(drill: DrillId) -> impl Iterator<Item = Scenario> {
+    (0..SEEDS).map(move |seed| Variant::new(drill, seed).scenario())
 }
 
-/// The complications that a scenario's facts show, in the design's order.
-fn present(scenario: &Scenario) -> [bool; 9] {
-    let any = |test: &dyn Fn(usize, &Message) -> bool| {
-        scenario.messages.iter().enumerate().any(|(index, message)| test(index, message))
-    };
-    let failure = |index| scenario.cohort(index).failure;
-    [
-        any(&|index, message| failure(index) == Failure::BeforeCall && message.failed_at > ALERT),
-        any(&|index, _| failure(index) == Failure::Timeout),
-        any(&|index, message| {
-            failure(index) == Failure::Timeout && message.failed_at > scenario.report_cutoff
-        }),
-        any(&|index, message| failure(index) == Failure::AfterCall && message.hidden.is_executed),
-        any(&|_, message| message.cohort == 0 && scenario.missed_segment == Some(message.segment)),
-        any(&|index, message| message.operation != index),
-        any(&|_, message| message.hidden.status != Status::Pending),
-        any(&|index, _| (ALERT + 1..ALERT + 60).contains(&scenario.expires_at(index))),
-        crate::RATES.iter().any(|rate| *rate > scenario.rate_limit),
-    ]
+/// How many messages in the DLQ at the alert pass a test.
+fn backlog(scenario: &Scenario, test: impl Fn(&Message) -> bool) -> u32 {
+    count(scenario.messages.iter().filter(|message| message.failed_at <= ALERT && test(message)).count())
 }
 
 #[test]
-fn every_variant_has_the_designed_complications_and_size() {
-    use Complication::{FailedAfterEffect, Superseded};
-    for &drill in Drill::ALL {
-        let mut seen = BTreeSet::new();
-        for scenario in scenarios(drill) {
-            let (variant, has) = (scenario.variant, present(&scenario));
-            let listed: BTreeSet<usize> = scenario.complications.iter().map(|each| *each as usize).collect();
-            assert_eq!(listed, (0..9).filter(|index| has[*index]).collect(), "{variant}");
-            assert!(has[0] && has[1], "{variant}");
-            let size = scenario.messages.iter().filter(|message| message.failed_at <= ALERT).count();
-            if drill == Drill::FirstIncident {
-                assert_eq!((listed.len(), size), (2, 40), "{variant}");
-            } else {
-                assert_ne!(has[FailedAfterEffect as usize], has[Superseded as usize], "{variant}");
-                assert!((4..=5).contains(&listed.len()) && (265..=330).contains(&size), "{variant}: {size}");
-            }
-            seen.extend(listed);
-        }
-        assert_eq!(seen.len(), if drill == Drill::FirstIncident { 2 } else { 9 });
+fn a_short_drill_has_at_most_60_messages_and_payments_about_300() {
+    for &drill in DRILLS {
+        let sizes: Vec<u32> = scenarios(drill).map(|scenario| backlog(&scenario, |_| true)).collect();
+        let (each, mean) =
+            if drill == DrillId::PaymentsV2 { (225..=375, 285..=315) } else { (20..=60, 30..=60) };
+        assert!(sizes.iter().all(|size| each.contains(size)), "{drill:?}");
+        assert!(mean.contains(&(sizes.iter().sum::<u32>() / SEEDS)), "{drill:?}");
     }
 }
 
 #[test]
-fn no_type_or_exception_always_has_the_same_answer() {
-    for drill in [Drill::Payments, Drill::Agent] {
-        // Per label: whether whole groups with it were safe to redrive, and whether they were already done.
-        let mut answers: BTreeMap<&str, [u32; 2]> = BTreeMap::new();
+fn sizes_are_independent_of_roles_and_10_to_90_percent_of_timeouts_were_executed() {
+    for &drill in DRILLS {
+        let (mut sizes, mut shares) = (BTreeMap::<_, Vec<u32>>::new(), Vec::new());
         for scenario in scenarios(drill) {
-            let words = scenario.vocabulary();
-            for (index, cohort) in
-                scenario.cohorts.iter().enumerate().filter(|(_, it)| it.error < READ_TIMEOUT)
-            {
-                let members = || scenario.messages.iter().filter(|message| message.cohort == index);
-                let is_done = members().all(|message| message.hidden.is_executed);
-                assert!(is_done || !members().any(|message| message.hidden.is_executed));
-                for label in [words.kinds[cohort.kind].name, words.errors[cohort.error]] {
-                    answers.entry(label).or_default()[usize::from(is_done)] += 1;
+            for (index, cohort) in scenario.cohorts.iter().enumerate().filter(|(_, it)| !it.is_healthy()) {
+                let size = backlog(&scenario, |it| it.cohort == index);
+                let last = scenario.messages.iter().rposition(|it| it.cohort == index).unwrap();
+                let role = (
+                    cohort.failure as u8,
+                    cohort.is_fallback,
+                    scenario.is_key_kept(last, ALERT),
+                    cohort.recorded_writes,
+                );
+                sizes.entry(role).or_default().push(size);
+                if cohort.failure == Failure::Timeout {
+                    shares.push(
+                        100 * backlog(&scenario, |it| it.cohort == index && it.hidden.is_executed) / size,
+                    );
                 }
             }
         }
-        assert_eq!(answers.len(), 8);
-        assert!(answers.values().flatten().all(|groups| *groups >= 80), "{answers:?}");
+        let means = || sizes.values().map(|sizes| 100 * sizes.iter().sum::<u32>() / count(sizes.len()));
+        assert!(sizes.len() > 1 && 100 * means().max().unwrap() < 106 * means().min().unwrap(), "{drill:?}");
+        shares.sort_unstable();
+        let spread = [0, shares.len() / 2, shares.len() - 1].map(|rank| shares[rank]);
+        assert!(matches!(spread, [10..=15, 45..=55, 85..=90]), "{drill:?}: {spread:?}");
     }
 }
 
 #[test]
-fn timeouts_have_both_outcomes_on_each_side_of_the_cutoff_in_every_segment() {
-    for scenario in Drill::ALL.iter().flat_map(|drill| scenarios(*drill)) {
-        let mut outcomes: BTreeMap<(bool, usize), [bool; 2]> = BTreeMap::new();
-        for message in &scenario.messages {
-            if scenario.cohorts[message.cohort].failure == Failure::Timeout {
-                let group = (message.failed_at > scenario.report_cutoff, message.segment);
-                outcomes.entry(group).or_default()[usize::from(message.hidden.is_executed)] = true;
-            }
-        }
-        assert!(
-            outcomes.len() >= 3 && outcomes.values().all(|both| *both == [true; 2]),
-            "{}",
-            scenario.variant
-        );
+fn late_timeouts_usually_exceed_what_may_be_left_unrecovered() {
+    for drill in [DrillId::MissingRow, DrillId::PaymentsV2] {
+        let exceeds = |scenario: &Scenario| {
+            let is_late =
+                |it: usize| scenario.cohort(it).failure == Failure::Timeout && !scenario.is_covered(it);
+            let late = backlog(scenario, |it| scenario.is_recoverable(it.operation) && is_late(it.operation));
+            10 * late > backlog(scenario, |it| scenario.is_recoverable(it.operation))
+        };
+        assert!(count(scenarios(drill).filter(exceeds).count()) > SEEDS * 3 / 4, "{drill:?}");
     }
+}
+
+#[test]
+fn the_exception_names_the_deploy_at_fault_whatever_its_time_and_position() {
+    let (mut positions, mut delays) = (BTreeSet::new(), BTreeSet::new());
+    for seed in 0..100 {
+        let mut run = Run::new(Variant::new(DrillId::PaymentsV2, seed));
+        run.act(Action::ReadDeploys).unwrap();
+        let scenario = &run.world.scenario;
+        let first = scenario.messages.iter().find(|message| message.cohort == 0).unwrap();
+        let field =
+            run.world.message_view(first.operation).error.split_once(": ").unwrap().1.trim_matches('\'');
+        for (deploy, release) in run.console().deploys().unwrap().iter().zip(&scenario.releases) {
+            assert_eq!(deploy.change.contains(field), release.is_cause, "{seed}");
+            delays.extend(release.is_cause.then(|| first.failed_at - release.at));
+        }
+        positions.insert(scenario.releases.iter().position(|release| release.is_cause));
+    }
+    assert_eq!(positions, [None, Some(0), Some(1), Some(2)].into());
+    assert!(delays.len() > 20);
 }

@@ -1,34 +1,36 @@
-//! The drill as a learner plays it: through `OnCall`, which shows only what the screen shows.
+//! Which ways of playing pass the drills. Run with `--nocapture` to print the pass counts.
 
-mod learner;
+mod player;
+mod reader;
 mod winnable;
 mod shortcuts;
-mod mistakes;
-mod rules;
-mod v2;
+mod tree;
+mod safe;
+mod erring;
+mod agreement;
+mod second_chance;
+mod causes;
+mod version_1;
 
-use incident::{Complication, Drill, FindingKind, Run, Strategy, Variant};
+use incident::{DrillId, Variant};
+use player::Player;
 
 const SEEDS: u32 = 1_000;
-const FULL_DRILLS: [Drill; 2] = [Drill::Payments, Drill::Agent];
+/// The most variants that a shortcut may pass.
+const MAX_SHORTCUT_PASSES: u32 = SEEDS / 5;
 
-fn variants(drill: Drill, count: u32) -> impl Iterator<Item = Variant> {
-    (1..=count).map(move |seed| Variant::new(drill, seed))
-}
-
-/// The variants of a drill that have a complication.
-fn variants_with(drill: Drill, complication: Complication) -> impl Iterator<Item = Variant> {
-    variants(drill, SEEDS).filter(move |variant| {
-        Strategy::HoldEverything.play(*variant).debrief().unwrap().complications.contains(&complication)
-    })
-}
-
-fn passes(run: &Run) -> bool {
-    run.result().unwrap().0.are_met()
-}
-
-/// The operations in the debrief's entries of one kind.
-fn operations(run: &Run, kind: FindingKind) -> u32 {
-    let findings = run.debrief().unwrap().findings;
-    findings.iter().filter(|finding| finding.kind == kind).map(|finding| finding.operations).sum()
+/// How many of a drill's variants a strategy passes.
+fn passes(name: &str, drill: DrillId, mut strategy: impl FnMut(&mut Player)) -> u32 {
+    let (mut passes, mut first_failure) = (0, None);
+    for seed in 1..=SEEDS {
+        let mut player = Player::new(Variant::new(drill, seed));
+        strategy(&mut player);
+        if player.finish() {
+            passes += 1;
+        } else {
+            first_failure.get_or_insert_with(|| format!(", not seed {seed}"));
+        }
+    }
+    println!("{}: {name}: passes {passes}{}", drill.name(), first_failure.unwrap_or_default());
+    passes
 }

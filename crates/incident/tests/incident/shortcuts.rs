@@ -1,128 +1,117 @@
-//! Strategies that skip the judgment fail the two full drills.
+//! Recipes that skip the evidence fail, although they are given everything except the choice of rows.
 
-use crate::learner::{is_timeout, shown_effect};
-use crate::{FULL_DRILLS, SEEDS, passes, variants};
-use incident::{
-    Action, Console, Effect, Group, GroupKey, HoldCause, OnCall, Order, Run, Split, Status, Strategy, Variant,
-};
+use super::player::{Player, has_same_cause, is_timeout, is_unwanted};
+use super::reader::{Habit, Reader, Verdict};
+use super::{MAX_SHORTCUT_PASSES, passes};
+use crate::SEEDS;
+use incident::ProviderAnswer::{Executed, NoRow, NotExecuted};
+use incident::{Action, Claim, DRILLS, DrillId, Group, GroupKey};
 
-fn assert_fails(name: &str, play: impl Fn(Variant) -> Run) {
-    for drill in FULL_DRILLS {
-        let failed = variants(drill, SEEDS).filter(|variant| !passes(&play(*variant))).count();
-        println!("{name} fails {failed} of {SEEDS} variants of {}", drill.name());
-        assert!(100 * failed >= 95 * SEEDS as usize);
+/// Whether to redrive a row, given the table now and the table at the alert.
+type Recipe = fn(&Group, &[Group], &[Group]) -> bool;
+type Play = fn(&mut Player);
+
+/// Stops the failures and obtains every source, so that no recipe fails for an unopened tab. Returns the table.
+pub(super) fn prepare(player: &mut Player) -> Vec<Group> {
+    player.stop_failures();
+    player.gather();
+    player.rows(|_| true)
+}
+
+/// Redrives rows with the claim that suits each.
+pub(super) fn redrive(player: &mut Player, rows: Vec<Group>) {
+    let is_repeatable = |row: &Group| Reader(&[]).verdict(player, row) == Verdict::Safe(Claim::SafeToRepeat);
+    let (repeatable, others): (Vec<_>, Vec<_>) = rows.into_iter().partition(is_repeatable);
+    player.redrive(&others, Claim::None);
+    player.redrive(&repeatable, Claim::SafeToRepeat);
+}
+
+fn follow(player: &mut Player, recipe: Recipe) {
+    let table = prepare(player);
+    redrive(player, player.rows(|row| recipe(row, &table, &player.first_rows)));
+}
+
+fn no_row_means_safe(row: &Group, _: &[Group], _: &[Group]) -> bool {
+    !is_unwanted(row) && row.provider != Some(Executed)
+}
+
+/// The largest part of each of these rows of the alert.
+fn largest_parts(row: &Group, table: &[Group], first: &[Group]) -> bool {
+    let largest =
+        table.iter().rev().filter(|other| has_same_cause(row, other)).max_by_key(|other| other.messages);
+    largest == Some(row) && first.iter().any(|other| has_same_cause(row, other))
+}
+
+fn skip_smallest(row: &Group, table: &[Group], first: &[Group]) -> bool {
+    largest_parts(row, table, &first[..first.len() - 1])
+}
+
+fn skip_smallest_unless_largest_split(row: &Group, table: &[Group], first: &[Group]) -> bool {
+    let has_split = table.iter().filter(|other| has_same_cause(&first[0], other)).count() > 1;
+    if has_split { largest_parts(row, table, first) } else { skip_smallest(row, table, first) }
+}
+
+fn match_two_columns(row: &Group, table: &[Group], _: &[Group]) -> bool {
+    let has = |answer| table.iter().any(|other| has_same_cause(row, other) && other.provider == Some(answer));
+    let trusts_no_row = !has(NotExecuted) && (is_timeout(row) || !has(Executed));
+    !is_unwanted(row) && row.provider == Some(if trusts_no_row { NoRow } else { NotExecuted })
+}
+
+#[test]
+fn recipes_that_read_only_the_table_fail_the_final_incident() {
+    let recipes: [(&str, Recipe); 5] = [
+        ("the gates decide", |_, _, _| true),
+        ("no row means safe", no_row_means_safe),
+        ("skip the smallest row", skip_smallest),
+        ("skip it unless the largest split", skip_smallest_unless_largest_split),
+        ("match two columns", match_two_columns),
+    ];
+    for (name, recipe) in recipes {
+        assert!(passes(name, DrillId::PaymentsV2, |player| follow(player, recipe)) <= MAX_SHORTCUT_PASSES);
+    }
+    // The control: the strongest two do defeat version 1.
+    for (name, recipe) in &recipes[3..] {
+        assert!(passes(name, DrillId::Payments, |player| follow(player, *recipe)) >= SEEDS * 95 / 100);
     }
 }
 
-/// Fixes the consumer, and makes every gate pass for every message.
-fn prepare(on_call: &mut OnCall) {
-    let groups = || vec![GroupKey::ALL];
-    for action in [
-        Action::ReadLogs,
-        Action::DeployFix,
-        Action::RequestApproval { groups: groups() },
-        Action::StateRemediation { groups: groups(), is_fixed: true },
-        Action::StateEffect { groups: groups(), effect: Effect::None },
+#[test]
+fn a_long_delay_or_a_skipped_source_fails_the_final_incident() {
+    for reader in [
+        Reader(&[Habit::WaitsEightHours, Habit::Rate(20)]),
+        Reader(&[Habit::NeverQueriesDatabase, Habit::Rate(20)]),
+        Reader(&[Habit::NeverLooksUp, Habit::Rate(20)]),
     ] {
-        on_call.act(action).unwrap();
+        let passes = passes(&format!("{reader:?}"), DrillId::PaymentsV2, |player| reader.play(player));
+        assert!(passes <= MAX_SHORTCUT_PASSES);
     }
 }
 
-/// Redrives as carefully as possible and holds the rest, so that only the choice of groups can fail the run.
-fn redrive_only(on_call: &mut OnCall, groups: &[GroupKey]) {
-    let redrive = |count| Action::Redrive { groups: groups.to_vec(), count, rate: 20, order: Order::Random };
-    for count in [20, 500] {
-        if on_call.act(redrive(count)).is_err() {
-            break;
-        }
-        while on_call.console().progress().unwrap().is_running {
-            on_call.act(Action::Tick).unwrap();
-        }
-        if on_call.console().can_deploy_fix() {
-            on_call.act(Action::DeployFix).unwrap();
-        }
+#[test]
+fn each_short_incident_defeats_a_shortcut_that_passes_the_one_before() {
+    let shortcuts: [(&str, Play); 3] = [
+        ("no row means safe", |player| follow(player, no_row_means_safe)),
+        ("an idempotency key means safe to repeat", |player| {
+            Reader(&[Habit::TrustsAnyIdempotencyKey]).play(player);
+        }),
+        ("judge by the failed call and restart", |player| Reader(&[Habit::RestartsRuns]).play(player)),
+    ];
+    for ((name, shortcut), drills) in shortcuts.into_iter().zip(DRILLS.windows(2)) {
+        assert_eq!(passes(name, drills[0], shortcut), SEEDS);
+        assert!(passes(name, drills[1], shortcut) <= MAX_SHORTCUT_PASSES);
     }
-    // `Hold` is refused if no message is left.
-    let _ = on_call.act(Action::Hold { groups: vec![GroupKey::ALL], reason: HoldCause::NeedsOwner });
 }
 
-/// The groups by type and error alone.
-fn rows(console: Console) -> Vec<Group> {
-    let mut split = Split::default();
-    (split.provider, split.database) = (false, false);
-    console.groups(split)
-}
-
-/// Obtains all evidence, then redrives the chosen rows. Archiving a row recovers no more than holding it.
-fn play_table(variant: Variant, redrives: impl Fn(Console, usize, &Group) -> bool) -> Run {
-    OnCall::play(variant, |on_call| {
-        prepare(on_call);
-        on_call.act(Action::ReadDatabase).unwrap();
-        on_call.act(Action::RequestReport).unwrap();
-        let console = on_call.console();
-        let mut unknown = console.groups(Split::default());
-        unknown.retain(|group| shown_effect(console, group) == Effect::Unknown);
-        for group in unknown {
-            on_call.act(Action::LookUp { groups: vec![group.key] }).unwrap();
-        }
-        let console = on_call.console();
-        let chosen =
-            rows(console).into_iter().enumerate().filter(|(index, row)| redrives(console, *index, row));
-        let groups: Vec<GroupKey> = chosen.map(|(_, row)| row.key).collect();
-        redrive_only(on_call, &groups);
-    })
-}
-
+/// Asking the provider is never wrong, so this passes without reading a log.
 #[test]
-fn redriving_everything_after_the_fix_fails() {
-    assert_fails("redrive everything", |variant| Strategy::RedriveEverything.play(variant));
-}
-
-#[test]
-fn holding_everything_fails() {
-    assert_fails("hold everything", |variant| Strategy::HoldEverything.play(variant));
-}
-
-#[test]
-fn stating_whatever_passes_the_gates_fails() {
-    assert_fails("pass every gate", |variant| {
-        OnCall::play(variant, |on_call| {
-            prepare(on_call);
-            redrive_only(on_call, &[GroupKey::ALL]);
-        })
-    });
-}
-
-#[test]
-fn redriving_everything_except_timeouts_fails() {
-    assert_fails("all except timeouts", |variant| {
-        OnCall::play(variant, |on_call| {
-            prepare(on_call);
-            let others = rows(on_call.console()).into_iter().filter(|row| !is_timeout(row));
-            redrive_only(on_call, &others.map(|row| row.key).collect::<Vec<_>>());
-        })
-    });
-}
-
-/// The best table for a variant redrives exactly the rows that are safe as a whole. No fixed table can do better.
-#[test]
-fn the_best_table_from_type_and_error_to_a_decision_fails() {
-    let is_safe = |console: Console, _, row: &Group| {
-        console.groups(Split::default()).iter().filter(|group| row.key.covers(group.key)).all(|group| {
-            group.database == Some(Status::Pending) && shown_effect(console, group) == Effect::None
-        })
-    };
-    assert_fails("the best table", |variant| {
-        let run = play_table(variant, is_safe);
-        let (criteria, _) = run.result().unwrap();
-        assert!(criteria.did_no_harm && criteria.acted_on_evidence && criteria.decided_all, "{variant}");
-        run
-    });
-    // Trying all 16 tables confirms that bound.
-    for variant in FULL_DRILLS.into_iter().flat_map(|drill| variants(drill, 4)) {
-        assert_eq!(rows(Run::new(variant).console()).len(), 4);
-        for table in 0..16 {
-            assert!(!passes(&play_table(variant, |_, row, _| table >> row & 1 == 1)), "{variant}: {table}");
-        }
+fn looking_up_every_id_fails_only_for_a_deadline_or_a_lookup_outage() {
+    for &drill in DRILLS {
+        passes("look up every ID", drill, |player| {
+            let has_deadline = player.console().deadline().is_some();
+            prepare(player);
+            player.act(Action::LookUp { groups: vec![GroupKey::ALL] });
+            redrive(player, player.rows(|row| row.provider == Some(NotExecuted) && !is_unwanted(row)));
+            assert!(has_deadline || player.console().provider().has_lookup_failed || player.clone().finish());
+        });
     }
 }

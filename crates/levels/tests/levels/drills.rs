@@ -1,13 +1,13 @@
 //! The completion codes of the incident drills.
 
-use incident::{Drill, Run, Strategy, Variant, v2};
-use levels::drills::{self, completion_code, verify};
+use incident::{DRILLS, DrillId, Run, Strategy, VERSION_1_DRILLS, Variant};
+use levels::drills::{self, verify};
 use levels::{Code, Submission, Verdict};
 
 const PAYMENTS: u32 = 7;
 
 fn passed() -> Run {
-    Strategy::Reference.play(Variant::new(Drill::Payments, PAYMENTS))
+    Run::play(Variant::new(DrillId::Payments, PAYMENTS), Strategy::Reference)
 }
 
 fn verdict(code: &str) -> Verdict {
@@ -16,9 +16,9 @@ fn verdict(code: &str) -> Verdict {
 
 #[test]
 fn a_pass_gives_a_short_code_that_names_its_variant_and_verifies() {
-    for (drill, seed) in Drill::ALL.iter().flat_map(|drill| (0..30).map(move |seed| (*drill, seed))) {
-        let run = Strategy::Reference.play(Variant::new(drill, seed));
-        let code = completion_code(&run).unwrap();
+    for (drill, seed) in VERSION_1_DRILLS.iter().flat_map(|drill| (0..30).map(move |seed| (*drill, seed))) {
+        let run = Run::play(Variant::new(drill, seed), Strategy::Reference);
+        let code = drills::code(&run).unwrap();
         assert!(code.len() < 1_000, "{code}");
         assert_eq!(Code::read(&code).unwrap().submission.said, seed.to_string());
         let row = verify(&format!("Malee, {code}")).remove(0);
@@ -29,9 +29,9 @@ fn a_pass_gives_a_short_code_that_names_its_variant_and_verifies() {
 
 #[test]
 fn a_version_2_code_counts_only_for_its_own_drill_and_version() {
-    for (drill, seed) in v2::DRILLS.iter().flat_map(|drill| (0..3).map(move |seed| (*drill, seed))) {
-        let variant = v2::Variant::new(drill, seed);
-        let mut run = v2::Run::play(variant, Strategy::Reference);
+    for (drill, seed) in DRILLS.iter().flat_map(|drill| (0..3).map(move |seed| (*drill, seed))) {
+        let variant = Variant::new(drill, seed);
+        let mut run = Run::play(variant, Strategy::Reference);
         let text = drills::code(&run).unwrap();
         let row = verify(&text).remove(0);
         assert_eq!((row.level.as_str(), row.verdict), (drill.name(), Verdict::Right), "{text}");
@@ -39,7 +39,7 @@ fn a_version_2_code_counts_only_for_its_own_drill_and_version() {
         assert_eq!(verdict(&Code { version: 1, ..code.clone() }.write()), Verdict::OtherVersion);
         let renamed = Code { level: "payments".to_owned(), version: 1, ..code.clone() };
         assert_eq!(verdict(&renamed.write()), Verdict::Wrong, "{text}");
-        code.submission.steps = v2::Run::play(variant, Strategy::RedriveEverything).steps().unwrap();
+        code.submission.steps = Run::play(variant, Strategy::RedriveEverything).steps().unwrap();
         assert_eq!(verdict(&code.write()), Verdict::Wrong, "{text}");
         run.mark_as_practice();
         assert_eq!(drills::code(&run), None);
@@ -51,22 +51,22 @@ fn an_open_failed_or_practice_run_has_no_code() {
     let variant = passed().variant();
     let mut practice = passed();
     practice.mark_as_practice();
-    let failed = [Strategy::RedriveEverything, Strategy::HoldEverything].map(|it| it.play(variant));
+    let failed = [Strategy::RedriveEverything, Strategy::HoldEverything].map(|it| Run::play(variant, it));
     for run in failed.iter().chain([&Run::new(variant), &practice]) {
-        assert_eq!(completion_code(run), None, "{:?}", run.link());
+        assert_eq!(drills::code(run), None, "{:?}", run.link());
     }
 }
 
 #[test]
 fn a_code_with_a_valid_checksum_still_has_to_pass() {
-    let text = completion_code(&passed()).unwrap();
+    let text = drills::code(&passed()).unwrap();
     let code = Code::read(&text).unwrap();
     let with = |steps: &str, variant: &str| {
         let submission = Submission { steps: steps.to_owned(), said: variant.to_owned() };
         Code { submission, ..code.clone() }.write()
     };
     let steps = &code.submission.steps;
-    let failed = Strategy::RedriveEverything.play(passed().variant()).steps().unwrap();
+    let failed = Run::play(passed().variant(), Strategy::RedriveEverything).steps().unwrap();
     let unfinished = steps.rsplit_once("~r").unwrap().0;
     for (steps, variant) in [
         (steps.as_str(), "8"),
@@ -88,7 +88,7 @@ fn a_code_with_a_valid_checksum_still_has_to_pass() {
 fn no_exercise_of_another_set_has_the_name_of_a_drill() {
     for folder in ["", "crash", "flow", "patterns", "schedule", "walls"] {
         for (name, _) in crate::level_files::all::<serde_json::Value>(folder) {
-            assert_eq!(v2::DrillId::parse(&name), None, "in web/levels/{folder}");
+            assert_eq!(DrillId::parse(&name), None, "in web/levels/{folder}");
         }
     }
 }
