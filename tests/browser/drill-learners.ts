@@ -1,6 +1,5 @@
 // Seeded learners who decide at random or with bad habits, played against the core alone. A page test opens the moments that it needs from their links.
-import type { Action, Screen } from '../../web/src/core/types/drill.ts';
-import type { HoldCause } from '../../web/src/core/types/incident.ts';
+import type { Action, HoldCause, Screen } from '../../web/src/core/types/incident.ts';
 import { openRun } from './drill-reference.ts';
 import { type Pick, seeded } from './seeded.ts';
 

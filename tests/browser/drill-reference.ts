@@ -1,7 +1,7 @@
 // Passing runs of the incident drills, from the engine's reference strategy.
 import { readFileSync } from 'node:fs';
 import { target } from '../../web/build/target.ts';
-import type { DrillView } from '../../web/src/core/types/drill.ts';
+import type { DrillView } from '../../web/src/core/types/incident.ts';
 
 interface Run {
   act(action: object, query: object): DrillView;

@@ -1,7 +1,6 @@
 // The debrief's rows, totals and headline for many variants of each drill, from the core and without a page.
 import { expect, test } from '@playwright/test';
-import type { Debrief, DrillId, Screen } from '../../../web/src/core/types/drill.ts';
-import type { FateResult } from '../../../web/src/core/types/incident.ts';
+import type { Debrief, DrillId, FateResult, Screen } from '../../../web/src/core/types/incident.ts';
 import { headline } from '../../../web/src/labs/incident/debrief/verdict.ts';
 import { words } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { words as drillWords } from '../../../web/src/labs/incident/words.en.ts';
@@ -11,7 +10,7 @@ const VARIANTS = 200;
 
 function expectConsistent(screen: Screen, debrief: Debrief): string {
   const { counts, link } = screen;
-  const rows = debrief.message_rows ?? [];
+  const rows = debrief.message_rows;
   const sum = (some: typeof rows) => some.reduce((total, { messages }) => total + messages, 0);
   const at = (destination: string) => sum(rows.filter((row) => row.destination === destination));
   const withResult = (result: FateResult) => sum(rows.filter(({ fate }) => fate.type === 'operation' && fate.result === result));
@@ -28,7 +27,7 @@ function expectConsistent(screen: Screen, debrief: Debrief): string {
   };
   expect(found, `${link}: ${text}`).toEqual({
     totals: [counts.succeeded, counts.archived, counts.quarantined + counts.held],
-    operations: debrief.fates?.reduce((total, { operations }) => total + operations, 0),
+    operations: debrief.fates.reduce((total, { operations }) => total + operations, 0),
     namesHarm: true,
     isReassuringOverHarm: false,
     namesRest: true,

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { runnerImport } from 'vite';
 import { translations } from '../../../web/build/translations.ts';
-import { type Debrief, drills, type Screen } from '../../../web/src/core/types/drill.ts';
+import { type Debrief, drills, type Screen } from '../../../web/src/core/types/incident.ts';
 import { type DrillContext, INITIAL_VIEW } from '../../../web/src/labs/incident/context.ts';
 import { headline } from '../../../web/src/labs/incident/debrief/verdict.ts';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
@@ -29,7 +29,7 @@ const idsIn = ({ dots }: Screen, ...places: string[]) => dots.flatMap(({ ids, pl
 /** The group of each message that failed again, by its ID. */
 function failedAgain(screen: Screen) {
   const spots = spotsOf(screen);
-  const ids = idsIn(screen, 'held').filter((id) => !screen.refused?.includes(id));
+  const ids = idsIn(screen, 'held').filter((id) => !screen.refused.includes(id));
   return new Map(ids.map((id) => [id, screen.groups.find(({ key }) => key === spots.get(id))]));
 }
 
@@ -125,8 +125,8 @@ function sentenceNumbers(sentence: string, screen: Screen, debrief: Debrief, red
 /** The same for the headline of a run that recovered too little, and the line under it. */
 function shortfallNumbers(screen: Screen, debrief: Debrief): [string, number, number][] {
   const stated = Number(/(\d+) recoverable/.exec(headline(screen, debrief, debriefWords))?.[1]);
-  if (Number.isNaN(stated) || !debrief.shortfall) return [];
-  const { fates = [], message_rows = [], findings } = debrief;
+  if (Number.isNaN(stated)) return [];
+  const { fates, message_rows, findings } = debrief;
   const undone = fates.filter(({ before, result }) => before !== 'unwanted' && (result === 'waiting' || result === 'not_run'));
   const unknowable = findings.find(({ kind }) => kind === 'held_unknowable')?.operations ?? 0;
   const ran = message_rows.filter(
@@ -160,9 +160,7 @@ for (const drill of drills) {
       if (!screen?.debrief) throw new Error(`${drill}-${seed} did not end`);
       const { debrief } = screen;
       const redrives = redrivesOf(moves);
-      const sentences = [...(debrief.causes ?? []), ...(debrief.tolerated ?? [])].map(
-        (cause) => describeWithTotal(cause, { screen, language: 'en' })[0],
-      );
+      const sentences = [...debrief.causes, ...debrief.tolerated].map((cause) => describeWithTotal(cause, { screen, language: 'en' })[0]);
       const numbers = sentences.flatMap((sentence) => sentenceNumbers(sentence, screen, debrief, redrives));
       for (const [name, stated, counted] of [...numbers, ...shortfallNumbers(screen, debrief)]) {
         seen.add(name);

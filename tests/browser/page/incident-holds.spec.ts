@@ -1,6 +1,6 @@
 // An incident never closes itself with messages on hold unless the page has said so, and the way back works.
 import type { Locator, Page } from '@playwright/test';
-import { drills, type Screen } from '../../../web/src/core/types/drill.ts';
+import { drills, type Screen } from '../../../web/src/core/types/incident.ts';
 import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { faults } from '../axe.ts';
 import { closingMove, type Move } from '../drill-learners.ts';

@@ -1,7 +1,6 @@
 // What a drill tells a learner who has made a mistake, and where its buttons lead.
 import type { Page } from '@playwright/test';
-import { drills } from '../../../web/src/core/types/drill.ts';
-import { drills as version1Drills } from '../../../web/src/core/types/incident.ts';
+import { drills, version1Drills } from '../../../web/src/core/types/incident.ts';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { words as evidenceWords } from '../../../web/src/labs/incident/evidence/words.en.ts';
 import { words } from '../../../web/src/labs/incident/words.en.ts';
@@ -28,7 +27,7 @@ for (const drill of [...drills, ...version1Drills]) {
       const screen = (await closingMove(drill, seed)).after;
       const { debrief, link } = screen;
       if (!debrief || !link || debrief.is_passed) continue;
-      const [main, ...others] = debrief.causes ?? [];
+      const [main, ...others] = debrief.causes;
       expect(main, link).toBeDefined();
       const kinds = [main, ...others].map((cause) => (cause?.type === 'decision' ? [cause.kind, cause.found.advice.at(-1)] : cause?.type));
       examples.set(kinds.join(), { link, others: others.length });

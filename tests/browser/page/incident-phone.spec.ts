@@ -1,14 +1,13 @@
 // The drills on a narrow screen: the brief, the results, and where Stop and the dialogs' controls are.
 import type { Page } from '@playwright/test';
-import { drills } from '../../../web/src/core/types/drill.ts';
-import { drills as version1Drills } from '../../../web/src/core/types/incident.ts';
+import { drills, version1Drills } from '../../../web/src/core/types/incident.ts';
 import { words as wordsSource } from '../../../web/src/labs/incident/words.th.ts';
 import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';
 import { embed, hosts } from '../embedded-view.ts';
 import { expect, Lab, testOf } from '../lab.ts';
-import { open } from '../stored-links.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
+import { open } from '../stored-links.ts';
 import { displayed } from '../words.ts';
 
 const words = displayed(wordsSource);

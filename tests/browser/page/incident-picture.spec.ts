@@ -1,6 +1,6 @@
 // The drill's picture: its lanes, what moves, and what stays in view on a laptop and on a phone.
 import { test as base, type Locator, type Page } from '@playwright/test';
-import { drills, type Screen } from '../../../web/src/core/types/drill.ts';
+import { drills, type Screen } from '../../../web/src/core/types/incident.ts';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { isLane, splitsOf, spotsOf, tripsBetween } from '../../../web/src/labs/incident/scene/trips.ts';
 import { words } from '../../../web/src/labs/incident/words.en.ts';

@@ -1,6 +1,6 @@
 // The provider in the drill's picture, the harm that is known, and the report's time bar.
 import type { Page } from '@playwright/test';
-import { drills } from '../../../web/src/core/types/drill.ts';
+import { drills } from '../../../web/src/core/types/incident.ts';
 import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';

@@ -1,6 +1,6 @@
 // What the drills offer after a warning, and what their debriefs admit.
 import { test as base, type Page } from '@playwright/test';
-import { type Action, drills, type Screen } from '../../../web/src/core/types/drill.ts';
+import { type Action, drills, type Screen } from '../../../web/src/core/types/incident.ts';
 import { extraLookups } from '../../../web/src/labs/incident/debrief/lookups.ts';
 import { describeRemarks } from '../../../web/src/labs/incident/debrief/remarks.ts';
 import { headline } from '../../../web/src/labs/incident/debrief/verdict.ts';

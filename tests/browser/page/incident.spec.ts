@@ -262,7 +262,7 @@ for (const [name, viewport] of Object.entries(windows)) {
   });
 }
 
-test('a decision in a released drill emits the released step events', async ({ page, opened }) => {
+test('a decision in a drill of version 1 emits a step event for each of its parts', async ({ page, opened }) => {
   await opened('1.incident.l~f..p.payments-7');
   await holdTime(page);
   const answers = await page.locator('dlq-lab').evaluateHandle((lab) => {

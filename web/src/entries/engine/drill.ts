@@ -1,6 +1,5 @@
-// The package's types for the incident drills. Later releases can add drills, findings and events, so output IDs are strings.
-import type { Action, DrillView as CoreView, TimelineEvent, Topic } from '../../core/types/drill.ts';
-import type { Query, TriageExport } from '../../core/types/incident.ts';
+// The package's types for the incident drills. The manual says to expect unknown findings and events, so output IDs are strings.
+import type { Action, DrillView as CoreView, Query, TimelineEvent, Topic, TriageExport } from '../../core/types/incident.ts';
 
 /** An event of the timeline, or the topic of a post. Its other fields depend on `type`. */
 export interface DrillEvent {

@@ -1,6 +1,6 @@
 // Which run an address opens: a drill's name, `new-` and that name, a variant's name, a full link, or nothing.
 import { fieldOf, fieldsFrom } from '../../core/links.ts';
-import type { DrillId, Screen } from '../../core/types/drill.ts';
+import type { DrillId, Screen } from '../../core/types/incident.ts';
 import type { Attempts } from './attempts.ts';
 
 export const variantName = ({ drill, variant }: Screen): string => `${drill}-${variant}`;

@@ -1,6 +1,5 @@
 // What the result line says about the latest action.
-import type { Action, Entry, FirstMistake } from '../../core/types/drill.ts';
-import type { Refusal } from '../../core/types/incident.ts';
+import type { Action, Entry, Mistake, Refusal } from '../../core/types/incident.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { DrillContext } from './context.ts';
 import { describeCause, describeDecision } from './debrief/causes.ts';
@@ -10,7 +9,7 @@ import { hasNewComplaint, redriveOffer } from './redrive-offer.ts';
 /** What happened last. It is put into words when it is shown, so it follows a change of language. */
 export type Outcome =
   | { type: 'opened' }
-  | { type: 'replayed'; mistake: FirstMistake }
+  | { type: 'replayed'; mistake: Mistake }
   | { type: 'explained'; reason: string }
   | { type: 'refused'; refusal: Refusal }
   | { type: 'acted'; action: Action; entries: Entry[] };
@@ -20,7 +19,7 @@ const STATEMENTS: Entry['event']['type'][] = ['approved', 'stated_safe_to_repeat
 const SPLITS: Entry['event']['type'][] = ['report_received', 'database_read', 'looked_up'];
 export const DEPLOYS: Action['type'][] = ['roll_back', 'undo_rollback', 'deploy_fix'];
 
-function describeNewFailures({ screen: { new_failures = [] }, words: { result } }: DrillContext): string[] {
+function describeNewFailures({ screen: { new_failures }, words: { result } }: DrillContext): string[] {
   return new_failures.length > 0
     ? new_failures.map(({ error, per_minute }) => result.newFailures(error, per_minute))
     : [result.noNewFailures];

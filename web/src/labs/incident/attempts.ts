@@ -4,7 +4,7 @@
 // An attempt has ended after its debrief. The last 100 variants are kept, and drills of both versions share this format.
 import { fieldOf } from '../../core/links.ts';
 import { storageKeys } from '../../core/storage.ts';
-import type { DrillId, Screen } from '../../core/types/drill.ts';
+import type { DrillId, Screen } from '../../core/types/incident.ts';
 import { type Changes, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
 
 const FIRST = 'first.';

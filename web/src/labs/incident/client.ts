@@ -1,27 +1,26 @@
 // The page's client of the incident drill: its runs and its completion codes.
 import source from 'core:incident';
-import init, { DrillLab, IncidentLab } from 'bindings/incident.js';
+import init, { DrillLab } from 'bindings/incident.js';
 import { compile } from '../../core/core.ts';
-import type { Action, DrillView } from '../../core/types/drill.ts';
-import type { Action as IncidentAction, DrillView as IncidentView, Query, TriageExport } from '../../core/types/incident.ts';
+import type { Action, DrillView, Query, TriageExport } from '../../core/types/incident.ts';
 import type { Row } from '../../core/types/levels.ts';
 import type { Verifier } from '../../core/verifier.ts';
 
 /** One attempt at a variant. */
-class Run<Input, View> {
-  readonly #core: DrillLab | IncidentLab;
+export class DrillRun {
+  readonly #core: DrillLab;
 
-  constructor(link: string, isPractice: boolean, api: 1 | 2) {
-    this.#core = new (api === 1 ? IncidentLab : DrillLab)(link, isPractice);
+  constructor(link: string, isPractice: boolean) {
+    this.#core = new DrillLab(link, isPractice);
   }
 
-  screen(query: Partial<Query> = {}): View {
-    return this.#core.screen(query) as View;
+  screen(query: Partial<Query> = {}): DrillView {
+    return this.#core.screen(query) as DrillView;
   }
 
   /** A refused action changes nothing, and the view says why. */
-  act(action: Input, query: Partial<Query> = {}): View {
-    return this.#core.act(action, query) as View;
+  act(action: Action, query: Partial<Query> = {}): DrillView {
+    return this.#core.act(action, query) as DrillView;
   }
 
   /** The number of a variant with other complications, from `seed` on. */
@@ -40,20 +39,6 @@ class Run<Input, View> {
   }
 }
 
-/** One attempt at a variant of any drill. */
-export class DrillRun extends Run<Action, DrillView> {
-  constructor(link: string, isPractice: boolean) {
-    super(link, isPractice, 2);
-  }
-}
-
-/** One attempt at a variant of version 1. */
-export class IncidentRun extends Run<IncidentAction, IncidentView> {
-  constructor(link: string, isPractice: boolean) {
-    super(link, isPractice, 1);
-  }
-}
-
 export class IncidentEngine {
   private constructor() {}
 
@@ -67,14 +52,9 @@ export class IncidentEngine {
     return new DrillRun(linkOrVariant, isPractice);
   }
 
-  /** The same for the API and the drills of version 1. */
-  open(linkOrVariant: string, isPractice = false): IncidentRun {
-    return new IncidentRun(linkOrVariant, isPractice);
-  }
-
   /** Verifies a list of completion codes: one row for each line. */
   roster(text: string): Row[] {
-    return IncidentLab.roster(text) as Row[];
+    return DrillLab.roster(text) as Row[];
   }
 }
 

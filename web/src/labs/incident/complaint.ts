@@ -1,6 +1,5 @@
 // Which groups a complaint is about. Its message has left the DLQ, so it is looked up in the DLQ as it was at the alert.
-import type { Screen, Topic } from '../../core/types/drill.ts';
-import type { Group } from '../../core/types/incident.ts';
+import type { Group, Screen, Topic } from '../../core/types/incident.ts';
 import type { DrillRun } from './client.ts';
 
 type Complaint = Extract<Topic, { type: 'complaint' }>;

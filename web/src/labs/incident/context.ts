@@ -1,6 +1,5 @@
 // What every part of the drill's page receives: the screen, the text, and what the learner can do.
-import type { Action, FindingKind, Screen } from '../../core/types/drill.ts';
-import type { GroupKey, Query } from '../../core/types/incident.ts';
+import type { Action, FindingKind, GroupKey, Query, Screen } from '../../core/types/incident.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { Autoplay } from './autoplay.ts';
@@ -67,7 +66,7 @@ export const hasTimedOut = ({ error }: Screen['groups'][number]): boolean => err
 
 /** The groups that a decision applies to. */
 export const selectedGroups = ({ groups, selected_groups }: Screen): Screen['groups'] =>
-  groups.filter(({ key }) => selected_groups?.includes(key));
+  groups.filter(({ key }) => selected_groups.includes(key));
 
 /** The evidence tab that is on screen. */
 export const shownTab = ({ isNarrow, view }: DrillContext): Tab | undefined =>

@@ -1,7 +1,6 @@
 // What the decision dialogs share: their state, their styles, and a question with its answers.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Action, Claim } from '../../core/types/drill.ts';
-import type { ArchiveReason, HoldCause } from '../../core/types/incident.ts';
+import type { Action, ArchiveReason, Claim, HoldCause } from '../../core/types/incident.ts';
 import type { DialogName, DrillContext } from './context.ts';
 
 export const decisionDialogStyles = css`

@@ -1,5 +1,5 @@
 // What the task line says, and where it leads, once redriven messages have failed again.
-import type { Screen } from '../../core/types/drill.ts';
+import type { Screen } from '../../core/types/incident.ts';
 import { type DrillContext, shownTab } from './context.ts';
 import { DECISIONS, DEPLOYS, hasFollowedRedrive } from './redrive-offer.ts';
 

@@ -32,8 +32,8 @@ function columns(context: DrillContext): Column[] {
 
 /** Says how many of a HELD group a final gate refused, and how many failed again. */
 function held({ key, messages }: Group, { screen, words: { table } }: DrillContext): string {
-  const spots = screen.refused?.length ? spotsOf(screen) : undefined;
-  const refused = screen.refused?.filter((id) => spots?.get(id) === key).length ?? 0;
+  const spots = screen.refused.length > 0 ? spotsOf(screen) : undefined;
+  const refused = screen.refused.filter((id) => spots?.get(id) === key).length;
   return refused === 0 ? table.failedAgain : refused === messages ? table.refused : table.partlyRefused(refused, messages - refused);
 }
 

@@ -3,7 +3,7 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import type { LabId } from '../../core/manifest.ts';
-import type { Action, Debrief, Entry, Screen } from '../../core/types/drill.ts';
+import type { Action, Debrief, Entry, Screen } from '../../core/types/incident.ts';
 import { HandIn, withHandIn } from '../../ui/exercise/hand-in.ts';
 import { isUnsaved } from '../../ui/exercise/level.ts';
 import { SetProgress } from '../../ui/exercise/set-progress.ts';
@@ -43,7 +43,7 @@ import { workspace } from './workspace.ts';
 /** The actions after which a narrow screen shows the picture: they move messages or decide about them. */
 const MOVES: Action['type'][] = ['redrive', 'send_rest', 'redrive_all', 'stop', 'hold', 'archive', 'look_up'];
 
-/** Hosts of version 1 get a step event for each part of a decision. */
+/** The manual gives the set `incident` a step event for each part of a decision. */
 const VERSION_1_STEPS: Partial<Record<Action['type'], string[]>> = {
   redrive: ['request_approval', 'state_remediation', 'state_effect', 'redrive'],
   send_rest: ['redrive'],

@@ -1,7 +1,6 @@
 // The Redrive dialog: the learner's claims, the gates, and the pace of the redrive.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Claim } from '../../core/types/drill.ts';
-import type { Selection } from '../../core/types/incident.ts';
+import type { Claim, Selection } from '../../core/types/incident.ts';
 import { segments } from '../../ui/shell/segments.ts';
 import { type DrillContext, keyHours, needsDatabase, selectedGroups } from './context.ts';
 import { type DialogContent, type DialogState, failedRateNote, question } from './dialog-parts.ts';

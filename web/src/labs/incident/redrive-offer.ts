@@ -1,5 +1,5 @@
 // What the main button may offer after a redrive has begun. A warning about it rules out sending the rest.
-import type { Entry, Screen } from '../../core/types/drill.ts';
+import type { Entry, Screen } from '../../core/types/incident.ts';
 import { minutesAgo } from './time-of-day.ts';
 
 export type RedriveOffer =

@@ -1,8 +1,7 @@
 // The open run and what the learner is looking at.
 
 import { isRefused, type Refused } from '../../core/refused.ts';
-import type { Action, Debrief, DrillId, DrillView, Entry, Screen } from '../../core/types/drill.ts';
-import type { Group, GroupKey, Query } from '../../core/types/incident.ts';
+import type { Action, Debrief, DrillId, DrillView, Entry, Group, GroupKey, Query, Screen } from '../../core/types/incident.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { isOwnRun, saveReplay } from '../../ui/exercise/replay-passes.ts';
 import { brokenLink } from '../../ui/shell/lab-shell.ts';

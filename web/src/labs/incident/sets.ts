@@ -1,7 +1,6 @@
 // The two exercise sets of drills, each with its own progress.
 import type { LabId } from '../../core/manifest.ts';
-import { type DrillId, drills } from '../../core/types/drill.ts';
-import { drills as version1Drills } from '../../core/types/incident.ts';
+import { type DrillId, drills, version1Drills } from '../../core/types/incident.ts';
 import type { Verifier } from '../../core/verifier.ts';
 import type { SetProgress } from '../../ui/exercise/set-progress.ts';
 

@@ -1,6 +1,6 @@
 // The provider's report as a span of time, with some calls above it. The calls look the same whether or not it covers them.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Screen } from '../../core/types/drill.ts';
+import type { Screen } from '../../core/types/incident.ts';
 import { minuteOfDay } from './time-of-day.ts';
 
 /** The report covers all that came earlier, so the bar can start wherever its label has this share of the width. */

@@ -1,6 +1,6 @@
 // An open incident: the picture and the open group's evidence. A narrow screen shows one of them at a time.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Action, Screen } from '../../core/types/drill.ts';
+import type { Action, Screen } from '../../core/types/incident.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { icon } from '../../ui/shell/icon.ts';
 import { keepInView } from '../../ui/shell/stop-layout.ts';

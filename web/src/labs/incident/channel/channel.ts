@@ -1,7 +1,7 @@
 // The incident channel: posts from monitoring, support and a manager.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import type { Post, Screen } from '../../../core/types/drill.ts';
+import type { Post, Screen } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import type { DrillContext } from '../context.ts';
 import { runningRedrive } from '../playback.ts';

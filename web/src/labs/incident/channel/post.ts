@@ -1,5 +1,5 @@
 // Who posts each topic in the incident channel, and what they write.
-import type { Topic } from '../../../core/types/drill.ts';
+import type { Topic } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { evidenceTexts } from '../evidence/words.en.ts';
 import { meaningsOf } from '../meaning.ts';

@@ -1,15 +1,15 @@
 // The core's causes of a failure, in this learner's terms: what they did or left too long, what came of it, and what to do instead.
-import type { Advice, Basis, FailureCause, FindingKind, FirstMistake, Screen, SentRedrive } from '../../../core/types/drill.ts';
+import type { Advice, Basis, FailureCause, FindingKind, Mistake, Screen, SentRedrive } from '../../../core/types/incident.ts';
 import { type DrillContext, hasTranscripts } from '../context.ts';
 import { meaningsOf } from '../meaning.ts';
-import { describeAction, disputedClaim, type Mistake, sentence } from './findings.ts';
+import { describeAction, disputedClaim, type FoundAction, sentence } from './findings.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
 
 type Context = Pick<DrillContext, 'screen' | 'language'>;
-type Decision = Extract<FirstMistake, { type: 'decision' }>;
+type Decision = Extract<Mistake, { type: 'decision' }>;
 
 /** The core's advice in one sentence: the steps that were missing, then the response. Some mistakes are in how that was done. */
-function advice({ kind, found }: Mistake, { instead, forAgents }: DebriefText, isAgent: boolean): string {
+function advice({ kind, found }: FoundAction, { instead, forAgents }: DebriefText, isAgent: boolean): string {
   const responses: Partial<Record<FindingKind, string>> = instead.responses;
   if (kind === 'undecided' || kind === 'missed_ttl') return instead.sentence([], instead.responses[kind]);
   const phrase = (step: Advice): string => (isAgent && step === 'read_logs' ? forAgents.readFirst : instead.steps[step]);
@@ -30,7 +30,7 @@ function manner({ kind, found }: Decision, redrive: SentRedrive, screen: Screen,
 }
 
 /** As a phrase, such as "you held …". Of a redrive, it has only what was sent. */
-export function describeDecision(mistake: FirstMistake, { screen, language }: Context): string {
+export function describeDecision(mistake: Mistake, { screen, language }: Context): string {
   const words = debriefTexts[language];
   if (mistake.type === 'wrong_rollback') return words.actions.rolledBack(mistake.service);
   const { redrive } = mistake;
@@ -67,7 +67,7 @@ const DECIDING_EVIDENCE: Basis[] = [
 /** The evidence that the learner had and overlooked in the main cause, and the messages that it is about. */
 export function overlookedEvidence(context: Context): { basis: Basis; types: string; evidence: string } | undefined {
   const { debrief } = context.screen;
-  const cause = debrief?.causes?.[0];
+  const cause = debrief?.causes[0];
   if (cause?.type !== 'decision' || cause.kind === 'undecided') return undefined;
   // One action can concern groups with different evidence, and a finding has a case for each.
   const found = debrief?.findings.find(({ kind }) => kind === cause.kind)?.cases[0];
@@ -97,6 +97,6 @@ export function describeCause(cause: FailureCause, context: Context): [string, s
 export function describeWithTotal(cause: FailureCause, context: Context): [string, string] {
   const [what, instead] = describeCause(cause, context);
   if (cause.type !== 'decision' || cause.kind === 'no_gates') return [what, instead];
-  const { in_whole_run = 0 } = cause;
+  const { in_whole_run } = cause;
   return [in_whole_run > countOf(cause) ? `${what} ${debriefTexts[context.language].inAll(in_whole_run)}` : what, instead];
 }

@@ -1,6 +1,6 @@
 // The learner's result beside three strategies, by measures that delay cannot improve.
 import { html, type TemplateResult } from 'lit';
-import type { Debrief, Entry, Score } from '../../../core/types/drill.ts';
+import type { Debrief, Entry, Score } from '../../../core/types/incident.ts';
 import { fold } from '../../../ui/fold.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { describeEvent } from './timeline.ts';

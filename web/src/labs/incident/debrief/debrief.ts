@@ -1,7 +1,7 @@
 // The full debrief of a closed incident: the criteria, what went wrong, the comparison and the note.
 import { html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import type { Debrief, Screen } from '../../../core/types/drill.ts';
+import type { Debrief, Screen } from '../../../core/types/incident.ts';
 import { base } from '../../../ui/base.ts';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
 import { controlStyles } from '../../../ui/controls.ts';

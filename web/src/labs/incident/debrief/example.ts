@@ -1,7 +1,6 @@
 // One harmed message: its log beside the provider's records.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { HarmExample } from '../../../core/types/drill.ts';
-import type { LogLine, Row } from '../../../core/types/incident.ts';
+import type { HarmExample, LogLine, Row } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { meaningOf, withCode, withoutCode } from '../meaning.ts';
 import { formatMoney } from '../money.ts';

@@ -1,6 +1,6 @@
 // The debrief's findings: what was true, and for each action the evidence at the time, the core's advice and a replay.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Advice, Basis, Debrief, Finding, FindingCase, FindingKind, Screen } from '../../../core/types/drill.ts';
+import type { Advice, Basis, Debrief, Finding, FindingCase, FindingKind, Screen } from '../../../core/types/incident.ts';
 import { fold } from '../../../ui/fold.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { hasTranscripts } from '../context.ts';
@@ -40,12 +40,12 @@ export const disputedClaim = (kind: FindingKind, { claim, basis }: FindingCase):
   (kind === 'duplicated' || kind === 'unsupported_redrive') && !basis.startsWith('database') ? claim : null;
 
 /** One action that a finding is about. */
-export interface Mistake {
+export interface FoundAction {
   kind: FindingKind;
   found: FindingCase;
 }
 
-export function describeAction({ kind, found }: Mistake, language: Language): string {
+export function describeAction({ kind, found }: FoundAction, language: Language): string {
   const { actions, findings } = debriefTexts[language];
   const subject = findings.subject(found.operation_ids.length, meaningsOf(found.message_types, language));
   const archived = kind === 'lost' ? findings.stillWanted(subject) : subject;

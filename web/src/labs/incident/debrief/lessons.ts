@@ -1,7 +1,7 @@
 // Links from a finding to the page and scene that teach it.
 import { html, nothing, type TemplateResult } from 'lit';
 import { hasLab, type LabId } from '../../../core/manifest.ts';
-import type { Basis } from '../../../core/types/drill.ts';
+import type { Basis } from '../../../core/types/incident.ts';
 import type { DebriefText } from './words.en.ts';
 
 type Lesson = keyof DebriefText['lessons'];

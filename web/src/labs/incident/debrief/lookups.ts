@@ -1,5 +1,5 @@
 // The lookups that a valid idempotency key made unnecessary, by comparison with the reference solution.
-import type { Entry, Screen } from '../../../core/types/drill.ts';
+import type { Entry, Screen } from '../../../core/types/incident.ts';
 import type { DebriefText } from './words.en.ts';
 
 export const countLookups = (timeline: Entry[]): number =>

@@ -1,6 +1,5 @@
 // The incident note as Markdown: the result, the decisions, what is still in the DLQ and why, and the timeline.
-import type { Debrief, Entry, Screen, TimelineEvent } from '../../../core/types/drill.ts';
-import type { Remainder } from '../../../core/types/incident.ts';
+import type { Debrief, Entry, Remainder, Screen, TimelineEvent } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { variantName } from '../address.ts';
 import { eventTexts } from './events/words.en.ts';

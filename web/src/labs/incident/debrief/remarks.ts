@@ -1,14 +1,13 @@
 // The core's remarks on the learner's conduct, in words. The page and the incident note both use them.
 
-import type { Screen } from '../../../core/types/drill.ts';
-import type { ConductRemark } from '../../../core/types/incident.ts';
+import type { Remark, Screen } from '../../../core/types/incident.ts';
 import type { DrillContext } from '../context.ts';
 import { minutesAgo } from '../time-of-day.ts';
 import { describeWithTotal } from './causes.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
 
 /** What happened, and what to do instead. */
-function describeRemark(remark: ConductRemark, { conduct }: DebriefText): [string, string] {
+function describeRemark(remark: Remark, { conduct }: DebriefText): [string, string] {
   const instead = conduct.instead[remark.type];
   switch (remark.type) {
     case 'wrong_rollback':
@@ -26,7 +25,7 @@ function describeRemark(remark: ConductRemark, { conduct }: DebriefText): [strin
 
 /** Oldest first. A delay is a total, and comes last. */
 export function describeRemarks({ debrief, clock }: Screen, words: DebriefText): [string, string][] {
-  const age = (remark: ConductRemark) => ('time' in remark ? minutesAgo(remark.time, clock) : -1);
+  const age = (remark: Remark) => ('time' in remark ? minutesAgo(remark.time, clock) : -1);
   return (debrief?.remarks ?? []).toSorted((a, b) => age(b) - age(a)).map((remark) => describeRemark(remark, words));
 }
 

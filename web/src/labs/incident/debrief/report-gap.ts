@@ -1,6 +1,6 @@
 // The debrief's time bar: the calls that the provider's report missed, and why.
 import { html, nothing } from 'lit';
-import type { ReportGap, Screen } from '../../../core/types/drill.ts';
+import type { ReportGap, Screen } from '../../../core/types/incident.ts';
 import type { DrillContext } from '../context.ts';
 import { evidenceTexts } from '../evidence/words.en.ts';
 import { timeBar } from '../time-bar.ts';

@@ -1,8 +1,7 @@
 // The debrief's first screen: the harm, the action that caused it, and each group's truth.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
-import type { Debrief } from '../../../core/types/drill.ts';
-import type { Destination, FateResult, MessageRow } from '../../../core/types/incident.ts';
+import type { Debrief, Destination, FateResult, MessageRow } from '../../../core/types/incident.ts';
 import type { Announcement } from '../../../ui/answer.ts';
 import { withCast } from '../../../ui/picture/cast.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
@@ -212,7 +211,7 @@ function breakdown({ screen, language }: DrillContext, debrief: Debrief): string
   const { shortfall } = debrief;
   if (isAboutUndecided(debrief) && undecided !== leftInDlq(screen))
     return words.undecidedParts(undecided, counts.held, counts.quarantined - undecided);
-  if (!shortfall || !isAboutShortfall(debrief)) return '';
+  if (!isAboutShortfall(debrief)) return '';
   const isSameNumber = shortfall.waiting === leftInDlq(screen) && shortfall.archived === 0;
   return isSameNumber ? '' : words.shortfall(shortfall);
 }
@@ -234,7 +233,7 @@ export function verdictScene(context: DrillContext, debrief: Debrief): TemplateR
 }
 
 export function otherCauses(context: DrillContext, debrief: Debrief): unknown {
-  const causes = (debrief.causes ?? []).slice(1).map((cause) => describeCause(cause, context));
+  const causes = debrief.causes.slice(1).map((cause) => describeCause(cause, context));
   return causes.length > 0
     ? html`<section class="card other-causes"><h3>${debriefTexts[context.language].otherCauses}</h3>${withAdvice(causes)}</section>`
     : nothing;
@@ -246,11 +245,11 @@ export function verdictLine(context: DrillContext, debrief: Debrief): Announceme
   const { is_passed } = debrief;
   if (is_passed && lacksMark) return { code: '', verdict: words.noMark.passed, words: words.noMark.how, tone: 'good', isPartial: true };
   if (is_passed) return { code: '', verdict: words.verdicts[hasEarnedMark ? 'marked' : 'passed'], words: '', tone: 'good' };
-  const main = debrief.causes?.[0];
+  const main = debrief.causes[0];
   return { code: '', verdict: words.verdicts.notPassed, words: main ? describeWithTotal(main, context).join('\n') : '', tone: 'held' };
 }
 
-export function takeaway({ screen, language }: DrillContext, { score, is_passed, unreported = 0 }: Debrief, way: Way): unknown {
+export function takeaway({ screen, language }: DrillContext, { score, is_passed, unreported }: Debrief, way: Way): unknown {
   const words = debriefTexts[language];
   const takeaways: Partial<Record<typeof screen.drill, { rule: string; reason: string }>> = words.takeaways;
   const hasSkippedReport = screen.drill === 'missing-row' && !screen.timeline.some(({ event }) => event.type === 'report_received');
@@ -280,7 +279,7 @@ function fateRow({ destination, kind, fate, messages }: MessageRow, context: Dri
  * The rows are grouped under the picture's three totals, and the harms come first.
  * The table takes the focus, so that a keyboard can scroll a debrief that has no other control.
  */
-export function fateTable(context: DrillContext, { message_rows = [] }: Debrief): TemplateResult {
+export function fateTable(context: DrillContext, { message_rows }: Debrief): TemplateResult {
   const words = debriefTexts[context.language].fates;
   const harm = ({ fate }: MessageRow): number => Number(fate.type === 'operation' && HARMS.includes(fate.result));
   const rows = message_rows.toSorted((a, b) => harm(b) - harm(a));

@@ -1,5 +1,5 @@
 // Describes an entry of the timeline in one phrase.
-import type { TimelineEvent } from '../../../core/types/drill.ts';
+import type { TimelineEvent } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { meaningsOf } from '../meaning.ts';
 import { eventTexts } from './events/words.en.ts';

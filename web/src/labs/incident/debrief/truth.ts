@@ -1,7 +1,6 @@
 // What was hidden: the true state of each group, and this variant's complications.
 import { html, type TemplateResult } from 'lit';
-import type { Complication, Debrief, Screen } from '../../../core/types/drill.ts';
-import type { Truth } from '../../../core/types/incident.ts';
+import type { Complication, Debrief, Screen, Truth } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { meaningsOf } from '../meaning.ts';
 import { debriefTexts } from './words.en.ts';

@@ -1,5 +1,5 @@
 // The result in words: the headline and the criteria. The page and the incident note both use them.
-import type { Debrief, Finding, Screen } from '../../../core/types/drill.ts';
+import type { Debrief, Finding, Screen } from '../../../core/types/incident.ts';
 import type { DebriefText } from './words.en.ts';
 
 function harmHeadline({ kind, cases, operations }: Finding, { complications, score }: Debrief, { headlines, kinds }: DebriefText): string {
@@ -28,7 +28,7 @@ export function headline(screen: Screen, debrief: Debrief, words: DebriefText): 
   const { criteria, score, findings } = debrief;
   const { headlines } = words;
   const [worst] = findings;
-  const { remarks = [], tolerated = [] } = debrief;
+  const { remarks, tolerated } = debrief;
   const improvements = remarks.length + tolerated.length;
   // A wrong rollback or a delay hurts customers without duplicating or losing their work.
   const harmless = (fault: string) => (remarks.length > 0 ? fault : headlines.harmless(fault));

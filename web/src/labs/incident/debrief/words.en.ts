@@ -1,5 +1,5 @@
 // The debrief in English.
-import type { Shortfall } from '../../../core/types/drill.ts';
+import type { Shortfall } from '../../../core/types/incident.ts';
 import { counted } from '../../../ui/text/counted.ts';
 import type { Shape } from '../../../ui/text/en.ts';
 import { translated } from '../../../ui/text/language.ts';

@@ -59,7 +59,7 @@ function plainFix(context: PanelContext): TemplateResult {
 
 /** Each error has its own rate, so that a wrong rollback's failures do not make the right one look useless. */
 function errorRates({ screen, words: { deploys: words } }: PanelContext): TemplateResult {
-  const { first_exception, first_exception_at, new_failures = [] } = screen;
+  const { first_exception, first_exception_at, new_failures } = screen;
   const rate = (perMinute: number) => html`<b class=${perMinute > 0 ? 'problem' : ''}>${words.newFailures(perMinute)}</b>`;
   const firstRate = new_failures.find(({ error }) => error === first_exception)?.per_minute ?? 0;
   const others = new_failures.filter(({ error }) => error !== first_exception);

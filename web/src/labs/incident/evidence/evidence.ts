@@ -1,7 +1,7 @@
 // The incident's evidence, one tab per source. The first click on a tab obtains its source.
 import { html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import type { Screen } from '../../../core/types/drill.ts';
+import type { Screen } from '../../../core/types/incident.ts';
 import { base } from '../../../ui/base.ts';
 import { controlStyles } from '../../../ui/controls.ts';
 import { FocusReturn } from '../../../ui/focus-return.ts';

@@ -1,7 +1,6 @@
 // The parts that several evidence tabs share: action buttons, the message pager and tables of rows.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Action, Screen } from '../../../core/types/drill.ts';
-import type { Group, Row, Selection } from '../../../core/types/incident.ts';
+import type { Action, Group, Row, Screen, Selection } from '../../../core/types/incident.ts';
 import { icon } from '../../../ui/shell/icon.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { hasTranscripts } from '../context.ts';

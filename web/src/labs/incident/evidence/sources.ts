@@ -1,5 +1,5 @@
 // The sources of evidence that take time to obtain.
-import type { Action, Screen } from '../../../core/types/drill.ts';
+import type { Action, Screen } from '../../../core/types/incident.ts';
 
 export type SourceName = 'logs' | 'deploys' | 'database' | 'provider';
 

@@ -80,7 +80,7 @@ function lane(group: Group, shape: Belt, context: DrillContext): TemplateResult 
 /** The debrief keeps a lane for each type that has left the DLQ. */
 function emptyLanes(context: DrillContext): unknown {
   const { screen, words } = context;
-  const kinds = new Set(screen.debrief?.fates?.map(({ kind }) => kind));
+  const kinds = new Set(screen.debrief?.fates.map(({ kind }) => kind));
   const lane = (kind: number): TemplateResult =>
     html`<li class="group"><div class="lane"><span class="summary">${typeName(kind, context)} <small>${words.table.noneLeft}</small></span><b class="count">0</b></div></li>`;
   return screen.groups.length === 0 ? [...kinds].map(lane) : nothing;

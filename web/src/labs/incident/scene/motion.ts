@@ -1,6 +1,6 @@
 // Plays what changed since the picture was last shown: envelopes fly between its places, and a group that split comes apart.
 import { html, type LitElement, type ReactiveController, type TemplateResult } from 'lit';
-import type { Screen } from '../../../core/types/drill.ts';
+import type { Screen } from '../../../core/types/incident.ts';
 import { envelopeIcon } from '../../../ui/picture/envelope.ts';
 import { isAtRest, isLane, type Spot, splitsOf, type Trip, tripsBetween } from './trips.ts';
 

@@ -1,7 +1,6 @@
 // The provider in the picture: what it has said of the open group, and the harm that is known.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Screen } from '../../../core/types/drill.ts';
-import type { Group } from '../../../core/types/incident.ts';
+import type { Group, Screen } from '../../../core/types/incident.ts';
 import { cast, coin } from '../../../ui/picture/cast.ts';
 import type { DrillContext } from '../context.ts';
 import { providerAnswer } from '../group-text.ts';

@@ -1,7 +1,7 @@
 // The drill's picture: the DLQ with its lanes, the gates, the consumer, the provider, and the pile of what succeeded.
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import type { Screen } from '../../../core/types/drill.ts';
+import type { Screen } from '../../../core/types/incident.ts';
 import { cast } from '../../../ui/picture/cast.ts';
 import { envelope, envelopeIcon } from '../../../ui/picture/envelope.ts';
 import { onPile, PILE_SIZE } from '../../../ui/picture/pile.ts';

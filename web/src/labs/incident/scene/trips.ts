@@ -1,6 +1,5 @@
 // Where each message is in the picture, and how the messages moved between two screens.
-import type { Screen } from '../../../core/types/drill.ts';
-import type { GroupKey, Place } from '../../../core/types/incident.ts';
+import type { GroupKey, Place, Screen } from '../../../core/types/incident.ts';
 
 /** A lane's key, or a place outside the DLQ. New messages are at the consumer. */
 export type Spot = GroupKey | 'consumer' | 'redriven' | 'succeeded' | 'archived';
