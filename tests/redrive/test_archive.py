@@ -6,9 +6,10 @@ import subprocess
 from datetime import UTC, datetime, timedelta
 
 import pytest
+from stored import PLANS
 
 from brokers import Message, operations, order, wait_until
-from operator_shell import ARCHIVE, EXECUTE, RESTORE, ROOT
+from operator_shell import ARCHIVE, EXECUTE, RESTORE
 
 
 def archive_path(shell):
@@ -109,7 +110,7 @@ def test_the_note_counts_what_is_held_gone_or_new_and_keeps_ids_as_text(shell, r
 def test_a_long_fifo_group_takes_two_rounds_and_the_last_note_lists_every_message(cli, shell, fifo):
     names = ["poison", *(f"op-{number}" for number in range(11))]
     messages = fifo.seed([order(name, MessageGroupId="g", MessageDeduplicationId=name) for name in names])
-    terms = json.loads((ROOT / "tests/released/cd438bb8/terms.json").read_bytes())
+    terms = json.loads((PLANS / "1/terms.json").read_bytes())
     terms |= {"created": "dead_letter_time", "rules": [{"where": {"operation_id": "poison"}, "fixed": False}]}
     (shell.folder / "terms.json").write_text(json.dumps(terms))
 

@@ -8,12 +8,13 @@ import subprocess
 
 import pytest
 from publishes import ENVELOPES, ONE_OPERATION, SETS, fail_orders, process, processed_orders, publish
+from stored import stored_script
 from test_guided import fail, folder_of
 from test_guided_accounts import run
 from test_guided_pass import APPROVE
 
 from brokers import Queues, RabbitQueues, SqsQueues
-from operator_shell import ARCHIVE, EXECUTE, ROOT, Shell
+from operator_shell import ARCHIVE, EXECUTE, Shell
 from terminal import INTERRUPT, Terminal
 
 ID_FIELDS = {"sns": "Body.MessageId", "message_id": "properties.message_id"}
@@ -168,4 +169,4 @@ def test_without_the_answer_triage_and_its_plans_send_every_message(shell: Shell
         shutil.rmtree(shell.folder / "plan")
     # The script of an earlier plan shares the ledger.
     assert b'"payload_sha256"' in shell.ledger.read_bytes()
-    Shell(shell.folder, ROOT / "tests/released/171afe9c/plan/redrive.py").run(sqs, "export", "--output", "old.json")
+    Shell(shell.folder, stored_script(2)).run(sqs, "export", "--output", "old.json")

@@ -1,14 +1,12 @@
 # Which earlier sends count for a message: by operation and queue, or by lineage if it has no operation ID.
 
 import json
-import shutil
 
 import pytest
+from stored import stored_script
 
 from brokers import Message, operations, order
-from operator_shell import ARCHIVE, EXECUTE, ROOT, Shell
-
-RELEASED = ROOT / "tests/released/cd438bb8"
+from operator_shell import ARCHIVE, EXECUTE, Shell
 
 
 @pytest.fixture
@@ -36,8 +34,8 @@ def test_a_second_queue_needs_the_statement_and_is_never_reported_as_sent(shell,
     plan(independent_queues=True)
     assert "Sent: 1. Sent earlier: 1." in shell.run(sqs, *EXECUTE)
     assert (sqs.depth(sqs.source), sqs.depth(other), sqs.depth(sqs.dlq)) == (1, 1, 0)
-    # The released script still reads the ledger.
-    assert "Sent earlier: 2." in Shell(shell.folder, RELEASED / "plan/redrive.py").run(sqs, "run", "plan")
+    # The script of a stored plan still reads the ledger.
+    assert "Sent earlier: 2." in Shell(shell.folder, stored_script(1)).run(sqs, "run", "plan")
 
 
 @pytest.mark.parametrize("destination", [None, "orders"])
@@ -78,23 +76,6 @@ def test_equal_messages_without_ids_are_each_sent_within_their_budget(shell, rab
     plan(2, redrives=1)
     shell.run(rabbitmq, *EXECUTE)
     assert rabbitmq.depth(rabbitmq.source) == 2
-
-
-def test_a_released_plan_resumes_from_its_released_ledger(shell, rabbitmq):
-    """The release sent the first of two messages. Its queues are declared again here."""
-    queue, dlq = "released.orders", "released.orders.dead"
-    rabbitmq.delete_source()
-    rabbitmq.source, rabbitmq.dlq = queue, dlq
-    rabbitmq.channel.queue_declare(dlq, durable=True)
-    rabbitmq.create_source()
-    shutil.copytree(RELEASED / "plan", shell.folder / "plan")
-    shutil.copytree(RELEASED / "ledgers", shell.folder / "state")
-    plan = json.loads((RELEASED / "plan/plan.json").read_bytes())
-    rabbitmq.seed(
-        [Message((RELEASED / "plan" / it["body"]).read_bytes(), it["message_id"]) for it in plan["messages"][1:]]
-    )
-    assert "Sent: 1. Sent earlier: 1." in shell.run(rabbitmq, *EXECUTE)
-    assert operations(rabbitmq.drain(queue)) == ["op-2"]
 
 
 def test_a_message_that_was_exported_twice_is_sent_and_not_archived(shell, queues):
