@@ -159,14 +159,6 @@ impl CronAnalyzer {
             cron::write(&self.analysis, format, options, out)
         })
     }
-
-    /// Returns the view of the first input file, in the format of the JavaScript API `readCrontab`.
-    ///
-    /// # Errors
-    /// Only if JavaScript cannot allocate.
-    pub fn view(&self) -> Result<JsValue, Error> {
-        to_js(&self.analysis.views().next())
-    }
 }
 
 /// Decodes a file that is not UTF-8, such as a UTF-16 file, to text. Returns undefined if the file is already UTF-8.

@@ -72,8 +72,8 @@ fn schedule_files_give_the_expected_results() {
                 _ => assert_eq!(&actual[key], value, "{key} of {file}{text}"),
             }
         }
-        let system =
-            report::cron::system_name(report["files"][0]["system"].as_str().unwrap(), report::Language::En);
+        let system = crontab::System::from_id(report["files"][0]["system"].as_str().unwrap()).unwrap();
+        let system = report::cron::system_name(system, report::Language::En);
         assert!(text.starts_with(&format!(": {system}, ")), "{file}{text}");
     }
 }
@@ -252,7 +252,7 @@ fn a_lenient_analysis_lists_invalid_options_and_keeps_the_week() {
 #[test]
 fn every_error_code_has_a_sentence() {
     let messages: Value = serde_json::from_str(include_str!("../../report/messages/cron.en.json")).unwrap();
-    for code in crontab::Error::CODES {
+    for code in crontab::Refusal::ALL.iter().map(|refusal| refusal.code()) {
         assert!(messages["errors"][code].is_string(), "{code}");
     }
 }

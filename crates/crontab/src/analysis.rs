@@ -1,10 +1,11 @@
 //! The result of an analysis.
 
+use crate::hand::Shift;
 use crate::plan::Plan;
 use crate::project::Project;
 use crate::{
-    Acceptance, Clocks, ConcurrencyPolicy, Crontab, CrontabView, Diagnostic, Error, Grip, Held, Lane, Mend,
-    Pair, Recurrence, RunTime, Shift, Spread, Week, WeekView,
+    Acceptance, Clocks, ConcurrencyPolicy, Crontab, Diagnostic, Error, Grip, Held, Lane, Mend, Pair,
+    Recurrence, RunTime, Spread, System, Week, WeekView,
 };
 use serde::Serialize;
 
@@ -58,8 +59,8 @@ pub struct Analysis {
 pub struct File {
     /// The input's name.
     pub name: String,
-    /// One of [`SYSTEMS`](crate::SYSTEMS), or `unknown`.
-    pub system: &'static str,
+    /// The scheduler that the file is for.
+    pub system: System,
     /// Errors, warnings and notes, in line order.
     pub diagnostics: Vec<Diagnostic>,
     /// For each cron implementation, how much of the crontab it runs.
@@ -178,11 +179,6 @@ impl Analysis {
             Some(proposal) => proposal.spread.swapped.iter().any(is_declared),
             None => !self.unmet_dependencies.is_empty(),
         }
-    }
-
-    /// Each input as [`Crontab::view`] returns it.
-    pub fn views(&self) -> impl Iterator<Item = CrontabView> {
-        self.crontabs.iter().map(Crontab::view)
     }
 
     /// Prepares to drag a job, with the proposal's other moves applied.

@@ -2,7 +2,6 @@
 
 use crate::date::{DAY, civil_date, monday};
 use crate::plan::Plan;
-use crate::project::Project;
 use crate::readers::{ReadOptions, UnitFiles};
 use crate::slot::{Slot, slots, zone_names};
 use crate::spread::Rewrite;
@@ -12,8 +11,8 @@ use crate::verdict::may_suit_another_scheduler;
 use crate::week::FIRST_DAYS;
 use crate::zone::is_capitalized;
 use crate::{
-    Analysis, ClockChange, Clocks, Crontab, Diagnostic, Error, FaultCode, File, Job, MendCode, Options, Peak,
-    Proposal, Recurrence, Refusal, SYSTEMS, Week, Zone, ZoneLookup,
+    Analysis, ClockChange, Clocks, Crontab, Diagnostic, Error, File, Job, MendCode, Options, Peak, Proposal,
+    Recurrence, Refusal, System, Week, Zone, ZoneLookup,
 };
 use scanner::Input;
 use std::collections::{BTreeMap, BTreeSet};
@@ -43,22 +42,10 @@ const LOOKAHEAD_SECONDS: i64 = 400 * DAY_SECONDS;
 /// # Errors
 /// When all inputs are blank, one is too large, or an option is invalid. A mistake within a file is a [`Diagnostic`].
 pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -> Result<Analysis, Error> {
-    analyze_project(inputs, options, &Project::default(), zones)
-}
-
-/// [`analyze`] for inputs that may come from a directory.
-///
-/// # Errors
-/// As for [`analyze`].
-pub fn analyze_project(
-    inputs: &[Input<'_>],
-    options: &Options,
-    project: &Project,
-    zones: ZoneLookup<'_>,
-) -> Result<Analysis, Error> {
     let zone = options.zone.as_deref().unwrap_or("UTC");
     let first_day = first_day(options, zone, zones)?;
-    let crontabs = read(inputs, options, project)?;
+    let system = options.system.as_deref().map(supported_system).transpose()?;
+    let crontabs = read(inputs, options, system)?;
     let clocks = clocks(&crontabs, first_day, zone, zones)?;
     let from = if options.week.is_some() || options.first_day.is_some() {
         clocks.home.first_at(i64::from(first_day) * DAY) * 60
@@ -71,7 +58,7 @@ pub fn analyze_project(
         inputs.iter().zip(&crontabs).map(|(input, crontab)| file(input.name, crontab, options)).collect();
     let mut jobs = jobs(&slots, Upcoming::new(zones, zone, from));
     // A glob such as `workflows/*.yml` also matches the workflows that have other triggers.
-    for file in files.iter_mut().filter(|it| !jobs.is_empty() && it.system == "github") {
+    for file in files.iter_mut().filter(|it| !jobs.is_empty() && it.system == System::Github) {
         file.diagnostics.retain(|it| it.code != "no_schedule");
     }
     let mut plan = Plan::new(options, &files, &jobs, &slots);
@@ -83,15 +70,17 @@ pub fn analyze_project(
     files.iter_mut().for_each(File::doubt_githubs_own_limits);
     files
         .iter_mut()
-        .filter(|it| project.discovered.contains(&it.name))
+        .filter(|it| options.project.discovered.contains(&it.name))
         .for_each(File::lower_uncertain_errors);
 
     let view = week.view(plan.max_load.unwrap_or(u32::MAX));
     let day = options.day.unwrap_or(view.peak.minute / 1_440);
-    let selected =
-        view.days.get(day as usize).ok_or_else(|| Error::new("invalid_day").with_value(&day.to_string()))?;
+    let selected = view
+        .days
+        .get(day as usize)
+        .ok_or_else(|| Error::new(Refusal::InvalidDay).with_value(&day.to_string()))?;
     let lane_keys = lane_keys(&week, &selected.peak);
-    let proposal = propose(inputs, &week, &plan, options, project, &clocks, &lane_keys);
+    let proposal = propose(inputs, &week, &plan, options, system, &clocks, &lane_keys);
     let mut option_errors = plan.errors.clone();
     let proposal = proposal.unwrap_or_else(|refusal| {
         option_errors.push(refusal.into());
@@ -117,7 +106,7 @@ pub fn analyze_project(
         crontabs,
         clocks,
         plan,
-        project: project.clone(),
+        project: options.project.clone(),
     })
 }
 
@@ -125,20 +114,19 @@ pub fn analyze_project(
 fn parse(
     inputs: &[Input<'_>],
     options: &Options,
-    project: &Project,
+    system: Option<System>,
 ) -> Result<Vec<Crontab>, (usize, Refusal)> {
     let units = UnitFiles::find(inputs);
     let crontabs = inputs.iter().enumerate().map(|(index, input)| {
         let options = ReadOptions {
-            system: options.system.as_deref(),
+            system,
             has_user: options.has_user || is_system_crontab(input.name),
             is_for_one_user: is_users_crontab(input.name),
             is_snippet: options.typed,
             cron: options.cron(),
-            chart: project.charts.get(input.name),
+            chart: options.project.charts.get(input.name),
             name: input.name,
-            chart_reader: options.charts.get(input.name).copied(),
-            may_be_patched: project.patches_schedule,
+            may_be_patched: options.project.patches_schedule,
             unit: units.iter().find(|unit| unit.contains(index)).map(|unit| (unit, index)),
         };
         Crontab::parse(input.bytes, &options).map_err(|refusal| (index, refusal))
@@ -164,22 +152,23 @@ fn is_users_crontab(path: &str) -> bool {
     )
 }
 
-fn read(inputs: &[Input<'_>], options: &Options, project: &Project) -> Result<Vec<Crontab>, Error> {
-    if let Some(system) = options.system.as_deref().filter(|system| !SYSTEMS.contains(system)) {
-        return Err(Error::new("unknown_system").with_value(system));
-    }
-    let crontabs = parse(inputs, options, project)
-        .map_err(|(index, refusal)| Error::from(refusal).at(inputs[index].name, None))?;
+fn supported_system(id: &str) -> Result<System, Error> {
+    System::from_id(id).ok_or_else(|| Error::new(Refusal::UnknownSystem).with_value(id))
+}
+
+fn read(inputs: &[Input<'_>], options: &Options, system: Option<System>) -> Result<Vec<Crontab>, Error> {
+    let crontabs = parse(inputs, options, system)
+        .map_err(|(index, refusal)| Error::new(refusal).at(inputs[index].name, None))?;
     // Blank input is an error, so that a failed `crontab -l` piped into the check does not pass.
     if options.unread_files.is_empty() && crontabs.iter().all(|crontab| crontab.bytes.trim_ascii().is_empty())
     {
-        return Err(Error::new("empty").at(inputs.first().map_or("", |input| input.name), None));
+        return Err(Error::new(Refusal::Empty).at(inputs.first().map_or("", |input| input.name), None));
     }
     Ok(crontabs)
 }
 
 fn home_zone(zones: ZoneLookup<'_>, name: &str, from: i64, to: i64) -> Result<Zone, Error> {
-    Zone::find(zones, name, from, to).ok_or_else(|| Error::new("unknown_zone").with_value(name))
+    Zone::find(zones, name, from, to).ok_or_else(|| Error::new(Refusal::UnknownZone).with_value(name))
 }
 
 fn first_day(options: &Options, zone: &str, zones: ZoneLookup<'_>) -> Result<i32, Error> {
@@ -187,7 +176,7 @@ fn first_day(options: &Options, zone: &str, zones: ZoneLookup<'_>) -> Result<i32
     let day = match (options.first_day, &options.week) {
         (Some(day), _) => Some(day),
         (None, Some(text)) => {
-            Some(monday(text.parse().map_err(|_| Error::new("invalid_date").with_value(text))?))
+            Some(monday(text.parse().map_err(|_| Error::new(Refusal::InvalidDate).with_value(text))?))
         }
         (None, None) if (0..i64::from(FIRST_DAYS.end) * DAY_SECONDS).contains(&now) => {
             home_zone(zones, zone, now, now + 1)?.date_at(now).map(|date| monday(date).max(FIRST_MONDAY))
@@ -226,7 +215,7 @@ fn file(name: &str, crontab: &Crontab, options: &Options) -> File {
     fixes.retain(|fix| !options.typed || fix.code != MendCode::Newline);
     File {
         name: name.to_owned(),
-        system: crontab.system_id,
+        system: crontab.system,
         diagnostics: crontab.diagnostics.clone(),
         crons: crontab.acceptances(),
         fixed: (!fixes.is_empty()).then_some(bytes),
@@ -308,10 +297,9 @@ fn lane_keys(week: &Week, peak: &Peak) -> Vec<u32> {
     let jobs = peak.jobs.iter().map(|job| job.line).chain(week.slots.iter().map(|slot| slot.key));
     let mut keys: Vec<_> = jobs.filter(|key| seen.insert(*key)).take(MAX_LANES).collect();
     if let [crontab] = week.crontabs
-        && crontab.system_id == "cron"
+        && crontab.system == System::Cron
     {
-        let lines =
-            crontab.faults.iter().filter(|fault| fault.code != FaultCode::EmptyValue).map(|fault| fault.line);
+        let lines = crontab.uncounted.iter().filter(|it| it.code != "empty_value").map(|it| it.line);
         keys.extend(
             lines.filter(|line| week.slot(*line).is_none() && seen.insert(*line)).take(MAX_INVALID_LANES),
         );
@@ -324,13 +312,13 @@ fn propose(
     week: &Week,
     plan: &Plan,
     options: &Options,
-    project: &Project,
+    system: Option<System>,
     clocks: &Clocks,
     lane_keys: &[u32],
 ) -> Result<Option<Proposal>, Refusal> {
     // A proposal that ignored a limit or a dependency would be unsafe to install.
     let is_blocked =
-        plan.errors.iter().any(|error| !options.lenient || error.code() != Refusal::DemandOutOfRange.code());
+        plan.errors.iter().any(|error| !options.lenient || error.refusal() != Refusal::DemandOutOfRange);
     if is_blocked || (!options.spread && plan.shifts.is_empty()) {
         return Ok(None);
     }
@@ -342,7 +330,7 @@ fn propose(
     // Recompute the load from the rewritten files, because their fixes can add or remove jobs.
     let rewritten: Vec<_> =
         inputs.iter().zip(&files).map(|(input, bytes)| Input::new(input.name, bytes)).collect();
-    let crontabs = parse(&rewritten, options, project).map_err(|(_, refusal)| refusal)?;
+    let crontabs = parse(&rewritten, options, system).map_err(|(_, refusal)| refusal)?;
     let keys: BTreeSet<_> = slots(&crontabs).iter().map(|slot| slot.key).collect();
     let demands: Vec<_> = plan.demands.iter().copied().filter(|demand| keys.contains(&demand.line)).collect();
     let after = Week::new(&crontabs, week.first_day, clocks, &demands)?;

@@ -4,7 +4,7 @@
 //! job at an unintended time. This file only checks acceptance; `entry.rs` parses what a line means.
 
 use super::entry::{NICKNAMES, empty_variable, variable};
-use super::fault::Field;
+use super::field::Field;
 use super::times::FIELDS;
 use serde::Serialize;
 
@@ -24,7 +24,7 @@ const LONG_COMMAND: usize = 999;
 
 impl Cron {
     /// Both implementations.
-    pub const ALL: [Cron; 2] = [Cron::Debian, Cron::Cronie];
+    pub(crate) const ALL: [Cron; 2] = [Cron::Debian, Cron::Cronie];
 
     /// The field at which this cron rejects `line`, or `None` if it accepts it. The line must not be blank or a comment.
     pub(crate) fn refuses(self, line: &[u8], has_user: bool) -> Option<Field> {

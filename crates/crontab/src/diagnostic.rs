@@ -1,6 +1,7 @@
 //! Diagnostics: what is wrong with a schedule, and what the analysis could not apply.
 
-use crate::fault::{Fault, FaultCode, Field};
+use crate::field::Field;
+use crate::field_error::FieldErrorCode;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -30,6 +31,7 @@ pub(crate) enum Certainty {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CronDiagnostic"))]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about the diagnostic")]
 pub struct Diagnostic {
     /// A stable code, such as `out_of_range`. Later versions add codes.
     pub code: &'static str,
@@ -41,9 +43,9 @@ pub struct Diagnostic {
     pub column: u32,
     /// Values for the message's placeholders. `field` is a field's ID, and `fix` is a suggested replacement.
     pub arguments: BTreeMap<&'static str, String>,
-    /// The equivalent field and code in the released [`Fault`] API.
+    /// It is about a line or a schedule that gives no job.
     #[serde(skip)]
-    fault: Option<(Field, FaultCode)>,
+    is_uncounted: bool,
     /// It holds for an assumed scheduler, but may not for another.
     #[serde(skip)]
     pub(crate) depends_on_scheduler: bool,
@@ -63,7 +65,7 @@ impl Diagnostic {
             line: 1,
             column: 1,
             arguments: BTreeMap::new(),
-            fault: None,
+            is_uncounted: false,
             depends_on_scheduler: false,
             is_doubt: false,
             is_advisory: false,
@@ -83,16 +85,16 @@ impl Diagnostic {
     }
 
     /// An error in one field of an expression. An out-of-range error includes cron's range for that field.
-    pub(crate) fn invalid(field: Field, code: FaultCode, value: &str) -> Self {
-        let error = Diagnostic::error(code.id()).with_fault(field, code);
+    pub(crate) fn invalid(field: Field, code: FieldErrorCode, value: &str) -> Self {
+        let error = Diagnostic::error(code.id()).uncounted();
         let error = error.with("field", field.id()).with("value", value);
         let (min, max, _) = if field == Field::Year { (1970, 2199, "") } else { field.bounds() };
-        if code == FaultCode::OutOfRange { error.with("min", min).with("max", max) } else { error }
+        if code == FieldErrorCode::OutOfRange { error.with("min", min).with("max", max) } else { error }
     }
 
     /// A note for a valid schedule that fires at an interval instead of at a time of day.
     pub(crate) fn interval(value: &str) -> Self {
-        Diagnostic::note("interval").with("value", value).with_fault(Field::Minute, FaultCode::Interval)
+        Diagnostic::note("interval").with("value", value).uncounted()
     }
 
     /// A warning for a setting that affects starts but that the analysis does not apply.
@@ -131,13 +133,14 @@ impl Diagnostic {
         self.arguments.contains_key("source")
     }
 
-    pub(crate) fn with_fault(self, field: Field, code: FaultCode) -> Self {
-        Diagnostic { fault: Some((field, code)), ..self }
+    /// Marks a diagnostic as the reason why a line or a schedule gives no job.
+    pub(crate) fn uncounted(self) -> Self {
+        Diagnostic { is_uncounted: true, ..self }
     }
 
-    /// Marks a schedule that is not counted, which the released API can only express as a fault.
-    pub(crate) fn unread(self) -> Self {
-        self.with_fault(Field::Minute, FaultCode::Unreadable)
+    /// Whether a reader's diagnostic says why something is not counted as a job. Each of its errors does.
+    pub(crate) fn explains_missing_job(&self) -> bool {
+        self.is_uncounted || self.severity == Severity::Error
     }
 
     /// Whether this diagnostic fails a check. Notes, doubts and advisory warnings do not, nor do warnings about something valid that is
@@ -152,12 +155,5 @@ impl Diagnostic {
                 self.code,
                 "not_applied" | "template" | "annotation" | "conditional" | "uneven_step" | "impossible_date"
             )
-    }
-
-    /// Converts to the released [`Fault`] type. An error without an equivalent becomes [`FaultCode::Unreadable`].
-    pub(crate) fn to_fault(&self) -> Option<Fault> {
-        let fallback = (self.severity == Severity::Error).then_some((Field::Minute, FaultCode::Unreadable));
-        let (field, code) = self.fault.or(fallback)?;
-        Some(Fault { line: self.line, column: self.column, field, code })
     }
 }

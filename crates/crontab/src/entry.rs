@@ -1,6 +1,7 @@
 //! Parses one line of a crontab: a variable assignment, or a job entry.
 
-use super::fault::{Fault, FaultCode, Field};
+use super::field::Field;
+use super::field_error::{FieldError, FieldErrorCode};
 use super::job::Policy;
 use super::look_alike;
 use super::times::{FIELDS, Times};
@@ -124,19 +125,19 @@ pub(crate) fn trimmed(bytes: &[u8], from: usize, end: usize) -> Range<usize> {
 
 impl Entry {
     /// Parses a line that is not blank, a comment or a valid variable assignment.
-    pub(crate) fn read(bytes: &[u8], line: Range<usize>, number: u32, layout: Layout) -> Result<Self, Fault> {
+    pub(crate) fn read(
+        bytes: &[u8],
+        line: Range<usize>,
+        number: u32,
+        layout: Layout,
+    ) -> Result<Self, FieldError> {
         let has_user = layout == Layout::UserAndCommand;
-        let fault = |at: usize, field, code| Fault {
-            line: number,
-            column: u32::try_from(at - line.start + 1).unwrap_or(u32::MAX),
-            field,
-            code,
-        };
+        let error = |at: usize, field, code| FieldError::new(at - line.start, field, code);
         if names_variable(bytes, &line) {
             let value = bytes.get(line.clone()).unwrap_or_default();
             let is_empty = value.trim_ascii_end().ends_with(b"=");
-            let code = if is_empty { FaultCode::EmptyValue } else { FaultCode::BadQuotes };
-            return Err(fault(
+            let code = if is_empty { FieldErrorCode::EmptyValue } else { FieldErrorCode::BadQuotes };
+            return Err(error(
                 word(bytes, line.start, line.end).map_or(line.end, |it| it.start),
                 Field::Variable,
                 code,
@@ -149,7 +150,7 @@ impl Entry {
             words.push(word);
         }
         let Some(first) = words.first_mut() else {
-            return Err(fault(line.end, Field::Minute, FaultCode::Missing));
+            return Err(error(line.end, Field::Minute, FieldErrorCode::Missing));
         };
         // In a system crontab, a leading dash turns off logging for the job.
         if has_user && first.len() > 1 && bytes.get(first.start) == Some(&b'-') {
@@ -160,7 +161,7 @@ impl Entry {
         if bytes.get(first.start) == Some(&b'@') {
             let name = text(bytes, &first);
             let Some((_, fields)) = NICKNAMES.iter().find(|(nickname, _)| *nickname == name) else {
-                return Err(fault(first.start, Field::Nickname, FaultCode::Unreadable));
+                return Err(error(first.start, Field::Nickname, FieldErrorCode::Unreadable));
             };
             words.truncate(1);
             meaning = *fields;
@@ -174,16 +175,17 @@ impl Entry {
             all.iter_mut().zip(read).for_each(|(place, text)| *place = text);
             let is_star = sixth.filter(|word| bytes.get(word.start) == Some(&b'*'));
             if let Some(word) = is_star {
-                return Err(fault(word.start, Field::Command, FaultCode::SixFields));
+                return Err(error(word.start, Field::Command, FieldErrorCode::SixFields));
             }
             times = Some(Times::read(all).map_err(|(at, code)| {
                 let field = FIELDS.get(at).unwrap_or(&Field::Minute);
                 let word = words.get(at).cloned().unwrap_or(line.end..line.end);
-                let cause = look_alike::cause(bytes, &line, &word).filter(|_| code == FaultCode::Unreadable);
-                fault(word.start, *field, cause.unwrap_or(code))
+                let cause =
+                    look_alike::cause(bytes, &line, &word).filter(|_| code == FieldErrorCode::Unreadable);
+                error(word.start, *field, cause.unwrap_or(code))
             })?);
             if let Some(field) = FIELDS.get(words.len()) {
-                return Err(fault(line.end, *field, FaultCode::Missing));
+                return Err(error(line.end, *field, FieldErrorCode::Missing));
             }
             meaning = None;
         }
@@ -191,13 +193,13 @@ impl Entry {
         let mut user = None;
         if has_user {
             let name = word(bytes, end, line.end);
-            let name = name.ok_or_else(|| fault(line.end, Field::User, FaultCode::Missing))?;
+            let name = name.ok_or_else(|| error(line.end, Field::User, FieldErrorCode::Missing))?;
             end = name.end;
             user = Some(name);
         }
         let command = trimmed(bytes, end, line.end);
         if command.is_empty() && layout != Layout::Expression {
-            return Err(fault(line.end, Field::Command, FaultCode::Missing));
+            return Err(error(line.end, Field::Command, FieldErrorCode::Missing));
         }
         let time = match (meaning, times, &words[..]) {
             (None, Some(_), [minute, hour, ..]) => Some([minute.clone(), hour.clone()]),

@@ -1,6 +1,6 @@
 //! Why an analysis failed.
 
-use crate::fault::Refusal;
+use crate::refusal::Refusal;
 use serde::Serialize;
 use std::fmt;
 
@@ -8,7 +8,8 @@ use std::fmt;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CronError"))]
 pub struct Error {
-    code: &'static str,
+    #[serde(rename = "code")]
+    refusal: Refusal,
     file: Option<String>,
     line: Option<u32>,
     /// The option value that was rejected. For an error in a job's settings, the value of their `job` field.
@@ -16,28 +17,8 @@ pub struct Error {
 }
 
 impl Error {
-    /// Every code.
-    pub const CODES: &[&str] = &[
-        "ambiguous_job",
-        "bad_zone",
-        "day_out_of_range",
-        "demand_out_of_range",
-        "empty",
-        "invalid_date",
-        "invalid_day",
-        "no_order",
-        "no_such_entry",
-        "order_out_of_reach",
-        "terms_out_of_range",
-        "too_long",
-        "too_many_lines",
-        "unknown_system",
-        "unknown_zone",
-    ];
-
-    pub(crate) fn new(code: &'static str) -> Self {
-        debug_assert!(Error::CODES.contains(&code), "{code} is not listed");
-        Error { code, file: None, line: None, value: None }
+    pub(crate) fn new(refusal: Refusal) -> Self {
+        Error { refusal, file: None, line: None, value: None }
     }
 
     pub(crate) fn at(self, file: &str, line: Option<u32>) -> Self {
@@ -48,9 +29,14 @@ impl Error {
         Error { value: Some(value.to_owned()), ..self }
     }
 
-    /// The stable code.
+    /// What is wrong.
+    pub fn refusal(&self) -> Refusal {
+        self.refusal
+    }
+
+    /// The stable code of [`Error::refusal`].
     pub fn code(&self) -> &'static str {
-        self.code
+        self.refusal.code()
     }
 
     /// The name of the input that caused the error.
@@ -71,7 +57,7 @@ impl Error {
 
 impl From<Refusal> for Error {
     fn from(refusal: Refusal) -> Self {
-        Error::new(refusal.code())
+        Error::new(refusal)
     }
 }
 
@@ -83,7 +69,7 @@ impl fmt::Display for Error {
         if let Some(line) = self.line {
             write!(formatter, "line {line}: ")?;
         }
-        formatter.write_str(&self.code.replace('_', " "))?;
+        write!(formatter, "{}", self.refusal)?;
         self.value.iter().try_for_each(|value| write!(formatter, ": {value:?}"))
     }
 }

@@ -1,6 +1,6 @@
-//! Parses a cron field into a bit set with `croner`, and formats it again after a job is moved.
+//! The fields of a cron line: parses one into a bit set with `croner`, and formats it again after a job is moved.
 
-use super::fault::{FaultCode, Field};
+use super::field_error::FieldErrorCode;
 use croner::CronComponent;
 use std::fmt::Write as _;
 
@@ -10,7 +10,51 @@ const MAX_LENGTH: usize = 400;
 const MONTHS: &str = "janfebmaraprmayjunjulaugsepoctnovdec";
 const WEEKDAYS: &str = "sunmontuewedthufrisat";
 
+/// A part of a line.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Field {
+    /// 0 to 59; only in schedulers that have a seconds field.
+    Second,
+    /// 0 to 59.
+    Minute,
+    /// 0 to 23.
+    Hour,
+    /// 1 to 31.
+    DayOfMonth,
+    /// 1 to 12, or a three-letter month name.
+    Month,
+    /// 0 to 7, where both 0 and 7 are Sunday, or a three-letter day name.
+    DayOfWeek,
+    /// A nickname such as `@daily`, which replaces all the fields above.
+    Nickname,
+    /// The user that the command runs as; only in a system crontab.
+    User,
+    /// The rest of the line.
+    Command,
+    /// A line that sets a variable.
+    Variable,
+    /// 1970 to 2199; only in EventBridge and Quartz.
+    Year,
+}
+
 impl Field {
+    /// The value of a diagnostic's argument `field`.
+    pub(crate) fn id(self) -> &'static str {
+        match self {
+            Field::Second => "second",
+            Field::Minute => "minute",
+            Field::Hour => "hour",
+            Field::DayOfMonth => "day_of_month",
+            Field::Month => "month",
+            Field::DayOfWeek => "day_of_week",
+            Field::Nickname => "nickname",
+            Field::User => "user",
+            Field::Command => "command",
+            Field::Variable => "variable",
+            Field::Year => "year",
+        }
+    }
+
     /// The field's minimum and maximum, and its concatenated three-letter names, starting with the name of the minimum.
     pub(crate) const fn bounds(self) -> (u16, u16, &'static str) {
         match self {
@@ -23,9 +67,9 @@ impl Field {
     }
 
     /// Parses a field into a bit set of its values; Sunday is bit 0.
-    pub(crate) fn read(self, text: &str) -> Result<u64, FaultCode> {
+    pub(crate) fn read(self, text: &str) -> Result<u64, FieldErrorCode> {
         if text.len() > MAX_LENGTH {
-            return Err(FaultCode::TooLong);
+            return Err(FieldErrorCode::TooLong);
         }
         let (low, high, names) = self.bounds();
         let plain = numbered(text, low, names)?;
@@ -70,7 +114,7 @@ impl Field {
 }
 
 /// Replaces month and weekday names with numbers. Cron allows no name after a slash or joined to a number.
-fn numbered(text: &str, low: u16, names: &str) -> Result<String, FaultCode> {
+fn numbered(text: &str, low: u16, names: &str) -> Result<String, FieldErrorCode> {
     const MARKS: [char; 3] = [',', '-', '/'];
     let mut plain = String::new();
     for piece in text.split_inclusive(MARKS) {
@@ -87,7 +131,7 @@ fn numbered(text: &str, low: u16, names: &str) -> Result<String, FaultCode> {
         } else {
             let is_extension = word.contains(['#', '?', '~'])
                 || word.bytes().all(|byte| byte.is_ascii_digit() || b"LWH".contains(&byte));
-            return Err(if is_extension { FaultCode::Extension } else { FaultCode::Unreadable });
+            return Err(if is_extension { FieldErrorCode::Extension } else { FieldErrorCode::Unreadable });
         }
         plain.push_str(piece.get(word.len()..).unwrap_or_default());
     }
@@ -95,7 +139,7 @@ fn numbered(text: &str, low: u16, names: &str) -> Result<String, FaultCode> {
 }
 
 /// Works out why `croner` rejected a field that has only numbers and punctuation.
-fn reason(plain: &str, low: u16, high: u16) -> FaultCode {
+fn reason(plain: &str, low: u16, high: u16) -> FieldErrorCode {
     let number = |text: &str| text.parse::<u16>().ok();
     for part in plain.split(',') {
         let (range, step) = part.split_once('/').map_or((part, None), |(range, step)| (range, Some(step)));
@@ -107,16 +151,16 @@ fn reason(plain: &str, low: u16, high: u16) -> FaultCode {
                 && number(text).is_none_or(|it| it < low || it > high)
         };
         if is_beyond(from) || is_beyond(to) {
-            return FaultCode::OutOfRange;
+            return FieldErrorCode::OutOfRange;
         }
         if let (Some(from), Some(to)) = (number(from), number(to)) {
             if from > to {
-                return FaultCode::Reversed;
+                return FieldErrorCode::Reversed;
             }
             if step.is_some() && !range.contains('-') {
-                return FaultCode::StepAlone;
+                return FieldErrorCode::StepAlone;
             }
         }
     }
-    FaultCode::Unreadable
+    FieldErrorCode::Unreadable
 }

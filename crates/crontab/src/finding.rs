@@ -3,7 +3,7 @@
 use super::cron::Cron;
 use super::diagnostic::{Certainty, Diagnostic, Severity};
 use super::entry::{Entry, empty_variable, text, variable, word};
-use super::fault::Field;
+use super::field::Field;
 use super::invisible;
 use super::table::Crontab;
 use super::user_column::{is_common_user, lacks_user};
@@ -32,15 +32,13 @@ pub struct Acceptance {
     pub extent: Extent,
     /// The lines that this cron rejects.
     pub refused: Vec<u32>,
-    /// Faulty lines that this cron accepts anyway: their jobs start at unintended times, or never.
+    /// Invalid lines that this cron accepts anyway: their jobs start at unintended times, or never.
     pub mistaken: Vec<u32>,
 }
 
 /// A likely mistake in a crontab that is easy to overlook.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-#[serde(rename_all = "snake_case")]
-pub enum FindingCode {
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum FindingCode {
     /// The file is UTF-16, which no cron can read.
     WideText,
     /// Lines end with only a carriage return, so cron sees a single line.
@@ -73,15 +71,13 @@ pub enum FindingCode {
     NotExpanded,
     /// A comment after a variable's value becomes part of the value.
     RemarkInValue,
-    /// Both day fields are restricted, so the job starts when either one matches.
-    EitherDay,
     /// The command contains a Unicode space or an invisible character, which the shell does not treat as a separator.
     BlankInCommand,
 }
 
 impl FindingCode {
-    /// The stable ID, as in JSON.
-    pub fn id(self) -> &'static str {
+    /// The diagnostic's code.
+    fn id(self) -> &'static str {
         match self {
             FindingCode::WideText => "wide_text",
             FindingCode::OneLine => "one_line",
@@ -99,20 +95,17 @@ impl FindingCode {
             FindingCode::CommandZone => "command_zone",
             FindingCode::NotExpanded => "not_expanded",
             FindingCode::RemarkInValue => "remark_in_value",
-            FindingCode::EitherDay => "either_day",
             FindingCode::BlankInCommand => "blank_in_command",
         }
     }
 }
 
 /// A likely mistake, and the lines that have it.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Finding {
+struct Finding {
     /// The kind of mistake.
-    pub code: FindingCode,
+    code: FindingCode,
     /// The line numbers, from 1, in ascending order.
-    pub lines: Vec<u32>,
+    lines: Vec<u32>,
 }
 
 /// Whether the first word of a command looks like a day-of-week field.
@@ -134,7 +127,7 @@ impl Crontab {
     }
 
     /// How each cron implementation treats the unmodified file. Empty for another scheduler's file.
-    pub fn acceptances(&self) -> Vec<Acceptance> {
+    pub(crate) fn acceptances(&self) -> Vec<Acceptance> {
         if !self.is_cron_file {
             return Vec::new();
         }
@@ -154,7 +147,7 @@ impl Crontab {
             is_lost |= is_cut && cron == Cron::Debian;
             if is_marked || is_cut || cron.refuses(line, self.has_user).is_some() {
                 refused.push(number);
-            } else if self.faults.iter().any(|fault| fault.line == number) && empty_variable(line).is_none() {
+            } else if self.is_uncounted(number) && empty_variable(line).is_none() {
                 mistaken.push(number);
             }
         }
@@ -168,7 +161,7 @@ impl Crontab {
     }
 
     /// The likely mistakes in the file, sorted by code.
-    pub fn findings(&self) -> Vec<Finding> {
+    fn findings(&self) -> Vec<Finding> {
         if !self.is_cron_file {
             return Vec::new();
         }
@@ -214,8 +207,6 @@ impl Crontab {
         let mut diagnostics = Vec::new();
         for Finding { code, mut lines } in self.findings() {
             let severity = match code {
-                // The reader reports it, as for every scheduler.
-                FindingCode::EitherDay => continue,
                 FindingCode::CronZone if self.cron != Some(Cron::Debian) => Severity::Note,
                 FindingCode::Dash | FindingCode::LongCommand if self.cron == Some(Cron::Cronie) => {
                     Severity::Note
@@ -240,7 +231,7 @@ impl Crontab {
             }
         }
         // The error in a single typed line affects no other job.
-        if self.is_snippet && self.entries.is_empty() && self.faults.len() == 1 {
+        if self.is_snippet && self.entries.is_empty() && self.uncounted.len() == 1 {
             return diagnostics;
         }
         for acceptance in self.acceptances().iter().filter(|it| self.cron.is_none_or(|cron| cron == it.cron))
@@ -326,9 +317,6 @@ impl Crontab {
         let before = entry.words.first().and_then(|word| self.bytes.get(word.start.checked_sub(1)?));
         if before == Some(&b'-') {
             found(FindingCode::Dash);
-        }
-        if entry.times.is_some_and(|times| times.is_either_day) {
-            found(FindingCode::EitherDay);
         }
         if invisible::breaks_command(&String::from_utf8_lossy(command)).is_some() {
             found(FindingCode::BlankInCommand);

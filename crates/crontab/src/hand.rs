@@ -1,7 +1,7 @@
 //! Manual moves: where a dragged job ends up, what limits its move, the resulting load, and which jobs change order.
 
-use super::fault::Refusal;
 use super::order::{Order, Pair, StartTime, broken_pairs};
+use super::refusal::Refusal;
 use super::runs::Groups;
 use super::slot::{Slot, slots};
 use super::spread::{Mover, Placement, Reason, Rewrite, Spread};
@@ -14,11 +14,11 @@ use std::collections::BTreeMap;
 
 /// A manual move of one job.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Shift {
+pub(crate) struct Shift {
     /// The job's line.
-    pub line: u32,
+    pub(crate) line: u32,
     /// The shift in minutes; negative is earlier. It is clamped to 1,439 in either direction.
-    pub by: i32,
+    pub(crate) by: i32,
 }
 
 /// Why a job cannot be moved to the requested time.
@@ -115,25 +115,9 @@ pub struct Grip {
     order: Order,
 }
 
-impl Crontab {
-    /// Previews the week with the dragged job moved by `by` minutes. `day` is the selected day, from 0, and `bound` is the load
-    /// limit. Only that job's runs are recomputed, so this can be called many times a second.
-    ///
-    /// ```
-    /// use crontab::{Clocks, Crontab, Order};
-    /// let crontab = Crontab::read(b"0 2 * * * settle\n0 2 * * * backup\n", false).unwrap();
-    /// let week = crontab.week(20_541, &Clocks::default(), &[]).unwrap();
-    /// let grip = week.take(&[], 2, &Order::default()).unwrap();
-    /// let held = crontab.held(&grip, 45, 0, 1);
-    /// assert_eq!((held.load, &*held.schedule), (1, "45 2 * * *"));
-    /// ```
-    pub fn held(&self, grip: &Grip, by: i32, day: u32, bound: u32) -> Held {
-        grip.preview(std::slice::from_ref(self), by, day, bound)
-    }
-}
-
 impl Grip {
-    /// Previews the combined week of `crontabs` with the job moved by `by` minutes.
+    /// Previews the combined week of `crontabs` with the job moved by `by` minutes. `day` is the selected day, from 0, and
+    /// `bound` is the load limit. Only that job's runs are recomputed, so this can be called many times a second.
     pub(crate) fn preview(&self, crontabs: &[Crontab], by: i32, day: u32, bound: u32) -> Held {
         let mut week = Week {
             crontabs,
@@ -239,12 +223,11 @@ impl<'a> Week<'a> {
         after
     }
 
-    /// Why the job on `line` cannot be moved at all, or `None` if it can. Fails if the line has neither a job nor a fault.
+    /// Why the job on `line` cannot be moved at all, or `None` if it can. Fails if the line has no job and is not invalid.
     fn immovable_reason(&self, line: u32) -> Result<Option<Obstacle>, Refusal> {
         let Some(Slot { entry, .. }) = self.slot(line) else {
-            let is_fault =
-                self.crontabs.iter().take(1).flat_map(|it| &it.faults).any(|fault| fault.line == line);
-            return if is_fault { Ok(Some(Obstacle::Ignored)) } else { Err(Refusal::NoSuchEntry) };
+            let is_invalid = self.crontabs.first().is_some_and(|it| it.is_uncounted(line));
+            return if is_invalid { Ok(Some(Obstacle::Ignored)) } else { Err(Refusal::NoSuchEntry) };
         };
         let Some(times) = entry.times else { return Ok(Some(Obstacle::Reboot)) };
         if times.is_never() || entry.policy.is_suspended {
@@ -269,13 +252,13 @@ impl<'a> Week<'a> {
         self.jobs.iter().filter_map(spot).collect()
     }
 
-    /// Starts dragging the job on `line`, with the other jobs' `shifts` applied. Pass the result to [`Crontab::held`] to preview
+    /// Starts dragging the job on `line`, with the other jobs' `shifts` applied. Pass the result to [`Grip::preview`] to preview
     /// each position.
     ///
     /// # Errors
     ///
-    /// [`Refusal::NoSuchEntry`] if the line has neither a job nor a fault.
-    pub fn take(&self, shifts: &[Shift], line: u32, order: &Order) -> Result<Grip, Refusal> {
+    /// [`Refusal::NoSuchEntry`] if the line has no job and is not invalid.
+    pub(crate) fn take(&self, shifts: &[Shift], line: u32, order: &Order) -> Result<Grip, Refusal> {
         let obstacle = self.immovable_reason(line)?;
         let others: Vec<Shift> = shifts.iter().filter(|shift| shift.line != line).copied().collect();
         let Moved { mut week, placements } = self.moved(&others);
@@ -297,8 +280,8 @@ impl<'a> Week<'a> {
         })
     }
 
-    /// The chart rows for `lines`. A line that has neither a job nor a fault is omitted.
-    pub fn lanes(&self, lines: &[u32]) -> Vec<Lane> {
+    /// The chart rows for `lines`. A line that has no job and is not invalid is omitted.
+    pub(crate) fn lanes(&self, lines: &[u32]) -> Vec<Lane> {
         let lane = |line: &u32| {
             let obstacle = self.immovable_reason(*line).ok()?;
             let text = match self.slot(*line) {
@@ -310,21 +293,8 @@ impl<'a> Week<'a> {
         lines.iter().filter_map(lane).collect()
     }
 
-    /// Applies manual moves, and returns the result in the same form as [`Week::spread`]. Each job moves as close to its
-    /// requested time as it can. Nothing is optimized, so [`Spread::is_proven`] is false.
-    ///
-    /// ```
-    /// use crontab::{Clocks, Crontab, Order, Shift};
-    /// let crontab = Crontab::read(b"00 02 * * * settle\n00 02 * * * backup\n", false).unwrap();
-    /// let week = crontab.week(20_541, &Clocks::default(), &[]).unwrap();
-    /// let moved = week.by_hand(&[Shift { line: 2, by: 65 }], 1, &Order::default());
-    /// assert_eq!(moved.bytes, b"00 02 * * * settle\n05 03 * * * backup\n");
-    /// ```
-    pub fn by_hand(&self, shifts: &[Shift], bound: u32, order: &Order) -> Spread {
-        self.shift_files(shifts, bound, order).single()
-    }
-
-    /// Applies manual moves to all files.
+    /// Applies manual moves to all files. Each job moves as close to its requested time as it can. Nothing is optimized, so
+    /// [`Spread::is_proven`] is false.
     pub(crate) fn shift_files(&self, shifts: &[Shift], bound: u32, order: &Order) -> Rewrite {
         let Moved { week, placements } = self.moved(shifts);
         let (swapped, swaps) = broken_pairs(&self.spots(&placements), order, None);
@@ -339,7 +309,7 @@ impl<'a> Week<'a> {
     }
 
     /// The wall-clock spans in which the job on `line` runs; empty if it does not run.
-    pub fn runs(&self, line: u32) -> Vec<Run> {
+    fn runs(&self, line: u32) -> Vec<Run> {
         // A minute that occurs twice at a clock change gets the higher of its two counts.
         let mut minutes = vec![0; 7 * 1_440];
         for it in self.jobs.iter().filter(|job| job.demand.line == line).flat_map(|job| &job.busy_spans) {

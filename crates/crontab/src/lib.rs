@@ -3,7 +3,7 @@
 //! Schedules follow cron's rules. A day matches if either day field matches, unless one of them begins with `*`. At a clock
 //! change (DST), a fixed-time job starts right after a skipped time, and only once in a repeated time; a job whose minute or
 //! hour begins with `*` follows the wall clock. `CRON_TZ` is applied as in cronie, which does not compensate for clock changes
-//! in that zone; Debian's cron ignores it ([`Crontab::on`]). Not modeled: cronie also skips some `CRON_TZ` jobs during a clock
+//! in that zone; Debian's cron ignores it ([`Options::debian`]). Not modeled: cronie also skips some `CRON_TZ` jobs during a clock
 //! change in the machine's own zone.
 //!
 //! One invalid line can disable the whole file: [`Acceptance`] reports the effect for Debian's cron and for cronie. Files of
@@ -11,7 +11,15 @@
 //!
 //! The analyzer cannot infer how long a job runs or whether two jobs share a resource, and its results cover only the
 //! requested week. By default, a job is assumed to depend on the jobs that start before it: spreading keeps their order
-//! ([`Order`]), and a manual move that changes the order is reported ([`Held`]).
+//! (see [`Options::reorder`]), and a manual move that changes the order is reported ([`Held`]).
+//!
+//! # Decisions
+//!
+//! - **Time zones come from the caller** ([`ZoneLookup`]). The page passes the browser's UTC offsets, because a time zone database
+//!   would be larger than the analyzer.
+//! - **`croner` only parses the fields of a schedule.** Day matching follows cron's own rule, and is tested against another
+//!   implementation.
+//! - **Start times that spread jobs out are found by search.** The result says whether the search ruled out every alternative.
 
 #![forbid(unsafe_code)]
 
@@ -30,8 +38,8 @@ mod descent;
 mod diagnostic;
 mod encoding;
 mod entry;
-mod fault;
 mod field;
+mod field_error;
 mod finding;
 mod user_column;
 mod hand;
@@ -45,6 +53,7 @@ mod order;
 mod outcome;
 mod project;
 mod readers;
+mod refusal;
 mod search;
 mod spread;
 mod syntax;
@@ -63,31 +72,23 @@ pub use cron::Cron;
 pub use date::Date;
 pub use diagnostic::{Diagnostic, Severity};
 pub use error::Error;
-pub use fault::{Fault, FaultCode, Field, Refusal};
-pub use finding::{Acceptance, Extent, Finding, FindingCode};
-pub use hand::{Grip, Held, Lane, Obstacle, Run, Shift};
+pub use finding::{Acceptance, Extent};
+pub use hand::{Grip, Held, Lane, Obstacle, Run};
 pub use job::ConcurrencyPolicy;
 pub use mend::{Mend, MendCode};
-pub use options::{Chart, JobOptions, Options};
-pub use order::{After, Order, Pair};
-pub use readers::SYSTEMS;
+pub use options::{JobOptions, Options};
+pub use order::Pair;
+pub use outcome::{Failure, Outcome};
+pub use project::Project;
+pub use readers::{HelmChart, has_expression};
 pub use recurrence::{Recurrence, RelativeDay};
+pub use refusal::Refusal;
 pub use scanner::Input;
 pub use spread::{Move, Reason, Spread, Stay, Terms};
 pub use system::System;
-pub use table::{Crontab, Variable};
+pub use table::Crontab;
 pub use upcoming::RunTime;
 pub use verdict::declares_schedule;
-pub use view::{CrontabView, DayView, EntryView, WeekView};
+pub use view::{DayView, WeekView};
 pub use week::{Demand, Meeting, Peak, Starts, Touched, Week};
 pub use zone::{Clocks, Zone, ZoneLookup};
-
-/// For the CLI and the reports. It is not released.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::analyze::analyze_project;
-    pub use crate::outcome::{Failure, Outcome};
-    pub use crate::project::Project;
-    pub use crate::readers::HelmChart;
-    pub use crate::readers::has_expression;
-}

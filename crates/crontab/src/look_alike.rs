@@ -1,6 +1,6 @@
 //! Detects and fixes Unicode look-alikes of cron's characters, which word processors, web pages and spreadsheets introduce.
 
-use super::fault::FaultCode;
+use super::field_error::FieldErrorCode;
 use std::ops::Range;
 
 /// The ASCII equivalent of a look-alike character, or `None` for any other character.
@@ -23,23 +23,23 @@ pub(crate) const fn is_invisible(sign: char) -> bool {
 }
 
 /// The cause of an unparsable field, if it is a copy-and-paste artifact: look-alikes, quotes or separators.
-pub(crate) fn cause(bytes: &[u8], line: &Range<usize>, field: &Range<usize>) -> Option<FaultCode> {
+pub(crate) fn cause(bytes: &[u8], line: &Range<usize>, field: &Range<usize>) -> Option<FieldErrorCode> {
     let text = |at: &Range<usize>| {
         std::str::from_utf8(bytes.get(at.clone()).unwrap_or_default()).unwrap_or_default()
     };
     let (line, field) = (text(line).trim(), text(field));
     if field.contains(|sign| plain(sign).is_some() || is_invisible(sign)) {
-        return Some(FaultCode::LookAlike);
+        return Some(FieldErrorCode::LookAlike);
     }
     if line.starts_with('"') && (line.ends_with('"') || line.split('"').count() > 2) {
-        return Some(FaultCode::Quoted);
+        return Some(FieldErrorCode::Quoted);
     }
     // Five fields joined by a separator other than a blank, as in CSV.
     let is_field = |part: &str| !part.is_empty() && part.bytes().all(|byte| b"0123456789*/-".contains(&byte));
     let is_separated =
         |sign: char| line.split(sign).take(5).filter(|part| is_field(part.trim())).count() == 5;
     (is_separated(';') || (is_separated(',') && !line.contains(' ')) || is_separated('|'))
-        .then_some(FaultCode::Separated)
+        .then_some(FieldErrorCode::Separated)
 }
 
 /// Replaces look-alikes and removes invisible characters in a line's schedule. The command is left unchanged.

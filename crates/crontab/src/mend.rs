@@ -1,7 +1,6 @@
 //! Fixes a crontab automatically, so that cron accepts it and the exported file can be installed.
 
 use super::cron::Cron;
-use super::fault::{Fault, FaultCode};
 use super::finding::is_data;
 use super::look_alike;
 use super::table::Crontab;
@@ -54,9 +53,9 @@ pub struct Mend {
 }
 
 impl Crontab {
-    /// Returns the file with the fixes that make the cron selected by [`Crontab::on`] accept it, or both crons if none is
-    /// selected, and the list of those fixes. Other schedulers' files are returned unchanged.
-    pub fn mended(&self) -> (Vec<u8>, Vec<Mend>) {
+    /// Returns the file with the fixes that make the selected cron accept it, or both crons if none is selected, and the list
+    /// of those fixes. Other schedulers' files are returned unchanged.
+    pub(crate) fn mended(&self) -> (Vec<u8>, Vec<Mend>) {
         self.fix_text(&self.bytes)
     }
 
@@ -110,8 +109,7 @@ impl Crontab {
             !is_data(line) || crons.iter().all(|cron| cron.refuses(line, self.has_user).is_none())
         };
         // Fix a look-alike even if cron accepts the line: Debian's cron reads `1–5` as 1.
-        let is_mistaken = |fault: &Fault| fault.line == number && fault.code == FaultCode::LookAlike;
-        if !is_data(line) || (is_taken(line) && !self.faults.iter().any(is_mistaken)) {
+        if !is_data(line) || (is_taken(line) && !self.look_alike_lines.contains(&number)) {
             return None;
         }
         let empty = || {

@@ -1,8 +1,8 @@
 //! The options of an analysis.
 
 use crate::cron::Cron;
+use crate::project::Project;
 use serde::Deserialize;
-use std::collections::BTreeMap;
 
 /// The analysis settings, including facts that the files do not contain.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
@@ -22,7 +22,7 @@ pub struct Options {
     pub first_day: Option<i32>,
     /// The day whose jobs are drawn, from 0 (the week's first day, usually Monday) to 6. Default: the day of the peak.
     pub day: Option<u32>,
-    /// The ID of the scheduler, to override detection.
+    /// The ID of a supported scheduler, such as `cron`, to override detection.
     pub system: Option<String>,
     /// Whether a user column precedes each command, as in `/etc/crontab`. An input named `etc/crontab` or `cron.d/NAME`
     /// always has one.
@@ -43,22 +43,12 @@ pub struct Options {
     pub jobs: Vec<JobOptions>,
     /// For editors: skip invalid limits, job settings and dependencies, and list them in `Analysis::option_errors`.
     pub lenient: bool,
-    /// For the inputs that are a Helm chart's values, by name: what the chart does with a schedule.
+    /// What is known about the inputs from their directory.
     #[serde(skip)]
-    pub charts: BTreeMap<String, Chart>,
+    pub project: Project,
     /// Files that may have a schedule but are not among the inputs. With any, there need be no input.
     #[serde(skip)]
     pub unread_files: Vec<String>,
-}
-
-/// What the templates of a Helm chart give a schedule to.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum Chart {
-    /// Only `CronJob` objects.
-    CronJobs,
-    /// Another kind, whose scheduler is unknown.
-    Other,
 }
 
 impl Options {

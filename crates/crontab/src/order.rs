@@ -1,6 +1,6 @@
 //! Job order: which jobs follow each other, and how far each may move without changing that order.
 
-use super::fault::Refusal;
+use super::refusal::Refusal;
 use super::times::Times;
 use super::week::{Job, Week};
 use serde::Serialize;
@@ -9,20 +9,20 @@ use serde::Serialize;
 /// after it. Jobs that start several times an hour, in the same minute or over 12 hours apart have no order, nor does an
 /// hourly job with a non-hourly one.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Order {
+pub(crate) struct Order {
     /// Whether jobs may change order, except for the dependencies in `after`. Spreading reports the pairs that do.
-    pub is_free: bool,
+    pub(crate) is_free: bool,
     /// Declared dependencies, which apply whatever the jobs' current times are.
-    pub after: Vec<After>,
+    pub(crate) after: Vec<After>,
 }
 
 /// A dependency: one job must start after another has finished.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct After {
+pub(crate) struct After {
     /// The line of the dependent job.
-    pub line: u32,
+    pub(crate) line: u32,
     /// The line of the job that must finish first.
-    pub after: u32,
+    pub(crate) after: u32,
 }
 
 /// Two jobs whose original or declared order is broken.

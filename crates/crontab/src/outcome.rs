@@ -28,12 +28,12 @@ pub struct Outcome<'a> {
     pub warnings: Vec<(&'a File, &'a Diagnostic)>,
 }
 
-impl<'a> Outcome<'a> {
-    /// Judges an analysis by the project that it was made for.
-    pub fn of(analysis: &'a Analysis) -> Self {
-        let project = &analysis.project;
+impl Analysis {
+    /// Whether the check passes, is incomplete or fails, by the rules for [`Options::project`](crate::Options::project).
+    pub fn outcome(&self) -> Outcome<'_> {
+        let project = &self.project;
         let (mut failures, mut unchecked, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
-        for file in &analysis.files {
+        for file in &self.files {
             let (is_named, mut is_checked) = (!project.discovered.contains(&file.name), true);
             for it in &file.diagnostics {
                 let is_unevaluated = file.is_unevaluated(it);
@@ -48,15 +48,15 @@ impl<'a> Outcome<'a> {
             }
             unchecked.extend((!is_checked).then_some(&*file.name));
         }
-        for name in &analysis.unread_files {
+        for name in &self.unread_files {
             unchecked.push(name);
             failures.extend(
                 (project.is_strict || project.unreadable.contains(name)).then_some(Failure::Unread(name)),
             );
         }
-        failures.extend(analysis.exceeds_load_limit().then_some(Failure::Load));
-        failures.extend(analysis.breaks_dependency().then_some(Failure::Dependency));
-        failures.extend((!analysis.option_errors.is_empty()).then_some(Failure::Option));
+        failures.extend(self.exceeds_load_limit().then_some(Failure::Load));
+        failures.extend(self.breaks_dependency().then_some(Failure::Dependency));
+        failures.extend((!self.option_errors.is_empty()).then_some(Failure::Option));
         Outcome { failures, unchecked, warnings }
     }
 }

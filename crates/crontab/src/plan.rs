@@ -1,8 +1,9 @@
 //! Validates the limits and job settings, and resolves the jobs that they name.
 
-use crate::order::broken_pairs;
+use crate::hand::Shift;
+use crate::order::{After, Order, broken_pairs};
 use crate::slot::Slot;
-use crate::{After, Demand, Error, File, Job, JobOptions, Options, Order, Pair, Refusal, Shift, Terms, Week};
+use crate::{Demand, Error, File, Job, JobOptions, Options, Pair, Refusal, Terms, Week};
 
 /// The validated options, in which jobs are identified by their key.
 #[derive(Clone, Debug, Default)]
@@ -26,7 +27,7 @@ impl Plan {
             let index = match find(&settings.job, files, jobs) {
                 Ok(index) => index,
                 // An editor keeps the settings of a job whose line is being retyped.
-                Err(error) if options.lenient && error.code() == Refusal::NoSuchEntry.code() => continue,
+                Err(error) if options.lenient && error.refusal() == Refusal::NoSuchEntry => continue,
                 Err(error) => {
                     plan.errors.push(error);
                     continue;
@@ -35,7 +36,7 @@ impl Plan {
             let job = &jobs[index];
             let locate = |error: Error| error.at(&files[job.file].name, Some(job.line));
             if let Err(refusal) = plan.apply(settings, index, slots) {
-                plan.errors.push(locate(Error::from(refusal).with_value(&settings.job)));
+                plan.errors.push(locate(Error::new(refusal).with_value(&settings.job)));
             }
             for name in &settings.after {
                 match find(name, files, jobs) {
@@ -93,7 +94,7 @@ impl Plan {
             let is_valid = it.line != it.after && gap.is_some();
             if !is_valid && let Some(job) = jobs.iter().find(|job| job.key == it.line) {
                 self.errors.push(
-                    Error::from(Refusal::NoOrder)
+                    Error::new(Refusal::NoOrder)
                         .at(&files[job.file].name, Some(job.line))
                         .with_value(&job.id),
                 );
@@ -114,9 +115,9 @@ fn find(name: &str, files: &[File], jobs: &[Job]) -> Result<usize, Error> {
         let mut matches = (0..jobs.len()).filter(|index| test(&jobs[*index]));
         match (matches.next(), matches.next()) {
             (Some(index), None) => return Ok(index),
-            (Some(_), Some(_)) => return Err(Error::new("ambiguous_job").with_value(name)),
+            (Some(_), Some(_)) => return Err(Error::new(Refusal::AmbiguousJob).with_value(name)),
             (None, _) => {}
         }
     }
-    Err(Error::from(Refusal::NoSuchEntry).with_value(name))
+    Err(Error::new(Refusal::NoSuchEntry).with_value(name))
 }

@@ -1,11 +1,11 @@
-//! What the CLI knows about the inputs from their directory and its flags.
+//! What the caller knows about the inputs from their directory, and how strictly to check them.
 
 use crate::readers::HelmChart;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The default is for files that the user named or pasted.
-#[derive(Clone, Debug, Default)]
+/// The context of the inputs. The default is for files that the user named or pasted.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Project {
     /// The names of the inputs that were found in a directory. Only their certain mistakes fail a check.
     pub discovered: BTreeSet<String>,

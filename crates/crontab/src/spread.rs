@@ -1,9 +1,10 @@
 //! Spreading: shifts jobs as little as possible until no minute exceeds the load limit, and rewrites the crontab.
 
-use super::fault::{Field, Refusal};
+use super::field::Field;
 use super::mend::Mend;
 use super::occupancy::BusySpan;
 use super::order::{Order, OrderConstraints, Pair, StartTime, swapped_pairs};
+use super::refusal::Refusal;
 use super::search::Search;
 use super::slot::Slot;
 use super::times::Times;
@@ -36,13 +37,6 @@ impl Terms {
 pub(crate) struct Rewrite {
     pub(crate) spread: Spread,
     pub(crate) files: Vec<Vec<u8>>,
-}
-
-impl Rewrite {
-    /// Converts to a [`Spread`] that includes the rewritten text, when there is only one file.
-    pub(crate) fn single(mut self) -> Spread {
-        Spread { bytes: self.files.pop().unwrap_or_default(), ..self.spread }
-    }
 }
 
 /// Why spreading cannot move a job.
@@ -203,28 +197,12 @@ impl<'a> Week<'a> {
     ///
     /// [`Refusal::TermsOutOfRange`].
     pub fn spread(&self, terms: &Terms) -> Result<Spread, Refusal> {
-        self.spread_in_order(terms, &Order::default())
+        let Rewrite { spread, mut files } = self.spread_files(*terms, &Order::default())?;
+        // `Crontab::week` is the only public source of a week, so there is one file.
+        Ok(Spread { bytes: files.pop().unwrap_or_default(), ..spread })
     }
 
-    /// Like [`Self::spread`], with explicit order constraints.
-    ///
-    /// ```
-    /// use crontab::{After, Clocks, Crontab, Order, Terms};
-    /// let crontab = Crontab::read(b"0 2 * * * delete\n0 2 * * * backup\n", false).unwrap();
-    /// let week = crontab.week(20_541, &Clocks::default(), &[]).unwrap();
-    /// let order = Order { is_free: false, after: vec![After { line: 1, after: 2 }] };
-    /// let spread = week.spread_in_order(&Terms::default(), &order).unwrap();
-    /// assert_eq!(spread.bytes, b"0 2 * * * delete\n59 1 * * * backup\n");
-    /// ```
-    ///
-    /// # Errors
-    ///
-    /// [`Refusal::TermsOutOfRange`], [`Refusal::NoOrder`], [`Refusal::OrderOutOfReach`].
-    pub fn spread_in_order(&self, terms: &Terms, order: &Order) -> Result<Spread, Refusal> {
-        self.spread_files(*terms, order).map(Rewrite::single)
-    }
-
-    /// Spreads the jobs of all files.
+    /// Like [`Self::spread`], for all files and with explicit order constraints.
     pub(crate) fn spread_files(&self, terms: Terms, order: &Order) -> Result<Rewrite, Refusal> {
         terms.check()?;
         let max_shift = terms.max_shift.cast_signed();

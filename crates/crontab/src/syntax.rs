@@ -1,9 +1,10 @@
 //! The cron dialects of other schedulers: their fields, special characters and behavior at clock changes.
 
 use super::diagnostic::Diagnostic;
-use super::fault::{FaultCode, Field};
+use super::field::Field;
+use super::field_error::FieldErrorCode;
 use super::system::System;
-use super::times::{Change, Dates, EVERY_YEAR, FIELDS, Special, Times};
+use super::times::{Change, Dates, EVERY_YEAR, Special, Times};
 use std::collections::BTreeSet;
 
 /// The rules of one scheduler's cron dialect.
@@ -37,7 +38,8 @@ pub(crate) enum Year {
 }
 
 impl Syntax {
-    /// Returns `None` for cron, whose rules are in [`Times::read`], and for systemd, which does not use cron fields.
+    /// Returns `None` for cron, whose rules are in [`Times::read`], for systemd, which does not use cron fields, and for an
+    /// unknown scheduler.
     pub(crate) fn of(system: System) -> Option<Self> {
         let java = Syntax {
             system,
@@ -74,7 +76,7 @@ impl Syntax {
             }
             // Jenkins checks the wall clock every minute, and both day fields must match.
             System::Jenkins => Syntax { has_seconds: false, ..java },
-            System::Cron | System::Systemd => return None,
+            System::Cron | System::Systemd | System::Unknown => return None,
         })
     }
 
@@ -87,23 +89,16 @@ impl Syntax {
     pub(crate) fn parse(self, fields: &[&str]) -> Result<Times, (usize, Diagnostic)> {
         let (count, required) = (fields.len(), self.words());
         if count < required || count > required + usize::from(self.year == Year::Optional) {
-            let missing = FIELDS.get(count.saturating_sub(self.has_seconds.into())).unwrap_or(&Field::Year);
-            let (field, code) = if count < required {
-                (*missing, FaultCode::Missing)
-            } else {
-                (Field::Command, FaultCode::SixFields)
-            };
-            let error =
-                Diagnostic::error("field_count").with("system", self.system.id()).with_fault(field, code);
+            let error = Diagnostic::error("field_count").with("system", self.system.id()).uncounted();
             return Err((count.min(required), error.with("expected", required).with("count", count)));
         }
         self.read(fields).map_err(|(index, field, code)| {
             let value = fields.get(index).copied().unwrap_or_default();
             let is_day = matches!(field, Field::DayOfMonth | Field::DayOfWeek);
-            let is_unsupported = code == FaultCode::Extension && is_day && self.has_special_days();
+            let is_unsupported = code == FieldErrorCode::Extension && is_day && self.has_special_days();
             let diagnostic = if is_unsupported {
-                Diagnostic::warning("unsupported_field").with("value", value).with_fault(field, code)
-            } else if (field, code) == (Field::DayOfWeek, FaultCode::OutOfRange) {
+                Diagnostic::warning("unsupported_field").with("value", value).uncounted()
+            } else if (field, code) == (Field::DayOfWeek, FieldErrorCode::OutOfRange) {
                 Diagnostic::invalid(field, code, value)
                     .with("min", self.sunday)
                     .with("max", self.last_weekday())
@@ -123,7 +118,7 @@ impl Syntax {
         if self.is_either_day { 6 } else { 7 }
     }
 
-    fn read(self, words: &[&str]) -> Result<Times, (usize, Field, FaultCode)> {
+    fn read(self, words: &[&str]) -> Result<Times, (usize, Field, FieldErrorCode)> {
         let first = usize::from(self.has_seconds);
         let word = |at: usize| words.get(at).copied().unwrap_or("*");
         let set = |at: usize, field: Field| self.set(field, word(at)).map_err(|code| (at, field, code));
@@ -145,7 +140,7 @@ impl Syntax {
             set(first + 4, Field::DayOfWeek)?
         };
         if self.needs_question_mark && words.len() >= self.words() && (day == "?") == (weekday == "?") {
-            return Err((first + 4, Field::DayOfWeek, FaultCode::BothDays));
+            return Err((first + 4, Field::DayOfWeek, FieldErrorCode::BothDays));
         }
         let is_star = |text: &str| text.split(',').any(|part| matches!(part, "*" | "?" | "*/1"));
         let is_either_day = self.is_either_day && !is_star(day) && !is_star(weekday);
@@ -153,13 +148,14 @@ impl Syntax {
         let times = Times::of(seconds, minutes, hours, days, self.change);
         match word(first + 5) {
             "*" => Ok(times),
-            text => Ok(times
-                .in_years(years(text).ok_or((first + 5, Field::Year, FaultCode::OutOfRange))?.into_iter())),
+            text => Ok(times.in_years(
+                years(text).ok_or((first + 5, Field::Year, FieldErrorCode::OutOfRange))?.into_iter(),
+            )),
         }
     }
 
     /// Parses a field into a bit set of its values; Sunday is bit 0.
-    fn set(self, field: Field, text: &str) -> Result<u64, FaultCode> {
+    fn set(self, field: Field, text: &str) -> Result<u64, FieldErrorCode> {
         let (mut low, mut high, names) = field.bounds();
         if field == Field::DayOfWeek {
             (low, high) = (self.sunday, self.last_weekday());
@@ -172,15 +168,19 @@ impl Syntax {
             let mut all = names.as_bytes().chunks(3).zip(low..);
             if let Some((_, number)) = all.find(|(name, _)| name.eq_ignore_ascii_case(text.as_bytes())) {
                 if self.system == System::Jenkins {
-                    return Err(FaultCode::Extension);
+                    return Err(FieldErrorCode::Extension);
                 }
                 return Ok(if starts_on_monday && number == 0 { 7 } else { number });
             }
             if text.is_empty() || !text.bytes().all(|byte| byte.is_ascii_digit()) {
                 let is_extension = text.contains(['L', 'W', 'H', '#', '?', '~']);
-                return Err(if is_extension { FaultCode::Extension } else { FaultCode::Unreadable });
+                return Err(if is_extension {
+                    FieldErrorCode::Extension
+                } else {
+                    FieldErrorCode::Unreadable
+                });
             }
-            text.parse().ok().filter(|it| (low..=high).contains(it)).ok_or(FaultCode::OutOfRange)
+            text.parse().ok().filter(|it| (low..=high).contains(it)).ok_or(FieldErrorCode::OutOfRange)
         };
         let mut set = 0_u64;
         for part in text.split(',') {
@@ -192,18 +192,19 @@ impl Syntax {
                 }
                 Some((from, to)) if starts_on_monday => (number(from)? % 7, number(to)?),
                 None if step.is_some() && self.system == System::Jenkins => {
-                    return number(range).and(Err(FaultCode::StepAlone));
+                    return number(range).and(Err(FieldErrorCode::StepAlone));
                 }
                 Some((from, to)) => (number(from)?, number(to)?),
                 None if step.is_some() => (number(range)?, high),
                 None => (number(range)?, number(range)?),
             };
             if from > to && !self.wraps {
-                return Err(FaultCode::Reversed);
+                return Err(FieldErrorCode::Reversed);
             }
-            let step = step.map_or(Ok(1), |step| step.parse::<usize>().map_err(|_| FaultCode::Unreadable))?;
+            let step =
+                step.map_or(Ok(1), |step| step.parse::<usize>().map_err(|_| FieldErrorCode::Unreadable))?;
             if step == 0 {
-                return Err(FaultCode::Unreadable);
+                return Err(FieldErrorCode::Unreadable);
             }
             let all = high - low + 1;
             for by in (0..=(to + all - from) % all).step_by(step) {

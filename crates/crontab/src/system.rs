@@ -1,11 +1,12 @@
-//! The `System` enum of schedulers, which is released and cannot grow. The analysis uses the IDs in [`crate::SYSTEMS`] instead.
+//! The schedulers whose files the analyzer reads.
 
 use serde::Serialize;
 
-/// A scheduler whose files this crate can parse.
+/// The scheduler that a file is for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CronSystem"))]
 #[serde(rename_all = "snake_case")]
+#[non_exhaustive]
 pub enum System {
     /// A crontab.
     Cron,
@@ -23,22 +24,26 @@ pub enum System {
     Spring,
     /// Jenkins triggers, in which `H` is a value hashed from the job's name.
     Jenkins,
+    /// No reader recognized the file.
+    Unknown,
 }
 
 impl System {
-    pub(crate) fn from_id(id: &str) -> Option<Self> {
-        [
-            Self::Cron,
-            Self::Kubernetes,
-            Self::Github,
-            Self::Systemd,
-            Self::Eventbridge,
-            Self::Quartz,
-            Self::Spring,
-            Self::Jenkins,
-        ]
-        .into_iter()
-        .find(|system| system.id() == id)
+    /// The schedulers that have a reader.
+    pub const SUPPORTED: &[System] = &[
+        System::Cron,
+        System::Kubernetes,
+        System::Github,
+        System::Systemd,
+        System::Eventbridge,
+        System::Quartz,
+        System::Spring,
+        System::Jenkins,
+    ];
+
+    /// The supported scheduler with this ID.
+    pub fn from_id(id: &str) -> Option<Self> {
+        System::SUPPORTED.iter().copied().find(|system| system.id() == id)
     }
 
     /// The stable ID, as in JSON.
@@ -52,6 +57,7 @@ impl System {
             System::Quartz => "quartz",
             System::Spring => "spring",
             System::Jenkins => "jenkins",
+            System::Unknown => "unknown",
         }
     }
 }

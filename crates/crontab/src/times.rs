@@ -1,7 +1,8 @@
 //! A schedule's fields as bit sets: matches dates, lists start times and shifts them by minutes.
 
 use super::date::{DAY, Date};
-use super::fault::{FaultCode, Field};
+use super::field::Field;
+use super::field_error::FieldErrorCode;
 use super::zone::{Kind, Stretch};
 use std::collections::BTreeSet;
 
@@ -114,7 +115,7 @@ impl Special {
 
 impl Times {
     /// Parses five fields by cron's rules. An error includes the index of its field.
-    pub(crate) fn read(fields: [&str; 5]) -> Result<Self, (usize, FaultCode)> {
+    pub(crate) fn read(fields: [&str; 5]) -> Result<Self, (usize, FieldErrorCode)> {
         let mut sets = [0; 5];
         for (at, ((set, field), text)) in sets.iter_mut().zip(FIELDS).zip(fields).enumerate() {
             *set = field.read(text).map_err(|code| (at, code))?;

@@ -9,7 +9,7 @@
 //! A diagnostic that rests on a guess is a doubt, whatever its code is. It does not fail a named file either.
 
 use crate::template_tags::is_template;
-use crate::{Diagnostic, File, Severity};
+use crate::{Diagnostic, File, Severity, System};
 
 /// Separated by white space. A code that is missing here never fails a directory.
 const MISTAKES: &str = "
@@ -56,7 +56,7 @@ pub(crate) fn may_suit_another_scheduler(zone: &str) -> bool {
 
 impl File {
     /// Whether one of this file's diagnostics says that something was not evaluated, rather than that it is certainly wrong.
-    pub fn is_unevaluated(&self, diagnostic: &Diagnostic) -> bool {
+    pub(crate) fn is_unevaluated(&self, diagnostic: &Diagnostic) -> bool {
         diagnostic.is_doubt
             || diagnostic.code == "template"
             || (diagnostic.code == "no_schedule" && is_template(&self.text))
@@ -66,7 +66,7 @@ impl File {
     /// Gitea and Forgejo have GitHub's format, but take macros such as `@daily` and have no minimum interval.
     pub(crate) fn doubt_githubs_own_limits(&mut self) {
         let is_for_another = self.name.split(['/', '\\']).any(|it| matches!(it, ".gitea" | ".forgejo"));
-        if self.system != "github" || !is_for_another {
+        if self.system != System::Github || !is_for_another {
             return;
         }
         for diagnostic in &mut self.diagnostics {
@@ -90,12 +90,14 @@ impl File {
         let is_assumed = || self.diagnostics.iter().any(|it| it.code == "assumed_system");
         let zone = diagnostic.arguments.get("zone");
         match diagnostic.code {
-            "yaml_syntax" | "too_complex" => self.system != "spring" && declares_schedule(&self.text),
+            "yaml_syntax" | "too_complex" => self.system != System::Spring && declares_schedule(&self.text),
             // Other schedulers have names of their own, such as `Eastern Standard Time` and `local`.
             "unknown_zone" if zone.is_some_and(|it| !it.contains('/')) && is_assumed() => false,
             "unknown_zone" | "offset_zone" if zone.is_some_and(|it| is_java_or_posix(it)) => {
-                let takes_only_names =
-                    matches!(self.system, "kubernetes" | "github" | "eventbridge" | "systemd");
+                let takes_only_names = matches!(
+                    self.system,
+                    System::Kubernetes | System::Github | System::Eventbridge | System::Systemd
+                );
                 takes_only_names && !is_assumed()
             }
             code => !diagnostic.depends_on_scheduler && MISTAKES.split_whitespace().any(|it| it == code),

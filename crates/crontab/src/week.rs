@@ -1,8 +1,8 @@
 //! Computes a week's load per minute: each job's share, the peaks, and the jobs that a clock change affects.
 
 use super::date::DAY;
-use super::fault::Refusal;
 use super::occupancy::{BusySpan, busy_spans};
+use super::refusal::Refusal;
 use super::runs::{Groups, Runs, due};
 use super::slot::{Slot, slots, zone_names};
 use super::table::Crontab;

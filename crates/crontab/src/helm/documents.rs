@@ -9,14 +9,14 @@ pub(crate) const SETTING_KEYS: [&str; 4] =
     ["timeZone", "suspend", "concurrencyPolicy", "startingDeadlineSeconds"];
 
 /// One line of a spec that may set a key.
-#[derive(Debug)]
+#[derive(PartialEq, Eq, Debug)]
 pub(crate) struct Field {
     pub(crate) key: &'static str,
     /// The value, without quotes and comments.
     pub(crate) pieces: Vec<Piece>,
 }
 
-#[derive(Debug)]
+#[derive(PartialEq, Eq, Debug)]
 pub(crate) struct CronJobTemplate {
     /// When the resource is rendered.
     pub(crate) conditions: Vec<Arc<Condition>>,

@@ -9,7 +9,7 @@ const MAX_SIZE: usize = 200;
 pub(crate) type LoopId = usize;
 
 /// One level of a path into the values.
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Step {
     Key(String),
     /// The key or index of a loop's current item.
@@ -17,7 +17,7 @@ pub(crate) enum Step {
 }
 
 /// What must hold for a part of a template to be rendered.
-#[derive(Debug)]
+#[derive(PartialEq, Eq, Debug)]
 pub(crate) enum Condition {
     NotEmpty(Expression),
     /// The part is rendered once for each item of this collection.
@@ -25,7 +25,7 @@ pub(crate) enum Condition {
 }
 
 /// Text or a printed value, with the conditions of the blocks around it.
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Piece {
     pub(crate) conditions: Vec<Arc<Condition>>,
     pub(crate) expression: Expression,
@@ -40,7 +40,7 @@ impl Piece {
 }
 
 /// When a member of the first of two merged dictionaries has precedence.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Merge {
     /// If it is not empty, as with `merge`.
     FillEmpty,
@@ -48,7 +48,7 @@ pub(crate) enum Merge {
     Overwrite,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Expression {
     Unknown,
     /// The unknown output of an action on a line of its own, which can start new lines.

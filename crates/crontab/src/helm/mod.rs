@@ -17,7 +17,7 @@ pub(crate) use mutations::Mutations;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What a chart's templates do with its values.
-#[derive(Debug, Default)]
+#[derive(PartialEq, Eq, Debug, Default)]
 pub(crate) struct Trace {
     pub(crate) cron_jobs: Vec<CronJobTemplate>,
     /// For the keys of a value: the indexes of the `cron_jobs` whose schedule may be at or below it.

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 const MAX_PATHS: usize = 200;
 
 /// The path of each changed value. `None` is any item of a loop.
-#[derive(Debug, Default)]
+#[derive(PartialEq, Eq, Debug, Default)]
 pub(crate) struct Mutations(BTreeSet<Vec<Option<String>>>);
 
 impl Mutations {

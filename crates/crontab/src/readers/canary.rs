@@ -4,7 +4,6 @@ use super::settings::{Scope, Settings};
 use super::tree::Path;
 use super::{Output, eventbridge, placeholder};
 use crate::diagnostic::Diagnostic;
-use crate::fault::{FaultCode, Field};
 use crate::system::System;
 
 /// The minutes between the runs of `rate(…)`.
@@ -39,11 +38,11 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     let diagnostic = match minutes(&node.text) {
         // The documentation lists no `hours`, and does not say that it is rejected.
         Some(0..=60) if node.text.ends_with("hours)") => {
-            let mut warning = Diagnostic::warning("canary_rate").unread();
+            let mut warning = Diagnostic::warning("canary_rate").uncounted();
             warning.depends_on_scheduler = true;
             warning
         }
-        Some(0) => Diagnostic::note("canary_once").with_fault(Field::Minute, FaultCode::Interval),
+        Some(0) => Diagnostic::note("canary_once").uncounted(),
         Some(1..=60) => Diagnostic::interval(&node.text),
         _ => Diagnostic::error("canary_rate"),
     };

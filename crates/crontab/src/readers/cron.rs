@@ -4,7 +4,8 @@ use super::{Output, ReadOptions, content_lines, fixed_offset, lines, pitfalls};
 use crate::cron::Cron;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::entry::{Entry, Layout, NICKNAMES, empty_variable, variable};
-use crate::fault::{FaultCode, Field};
+use crate::field::Field;
+use crate::field_error::{FieldError, FieldErrorCode};
 use crate::finding::is_data;
 use crate::table::Variable;
 use crate::times::Times;
@@ -38,7 +39,7 @@ pub(super) fn read(text: &str, options: &ReadOptions, out: &mut Output) {
                 _ => {}
             }
             if holds_job(value) {
-                out.report(start, Diagnostic::invalid(Field::Variable, FaultCode::JobInValue, name));
+                out.report(start, Diagnostic::invalid(Field::Variable, FieldErrorCode::JobInValue, name));
             } else {
                 out.variables.push(Variable { line: number, name: name.to_owned(), value: value.to_owned() });
             }
@@ -46,7 +47,7 @@ pub(super) fn read(text: &str, options: &ReadOptions, out: &mut Output) {
         }
         if let Some(name) = empty_variable(line.as_bytes()).filter(|_| options.cron != Some(Cron::Debian)) {
             zone = zone.filter(|_| name != b"CRON_TZ");
-            let mut warning = Diagnostic::invalid(Field::Variable, FaultCode::EmptyValue, line.trim());
+            let mut warning = Diagnostic::invalid(Field::Variable, FieldErrorCode::EmptyValue, line.trim());
             warning.severity = Severity::Warning;
             out.report(offset + line.len() - line.trim_start().len(), warning);
             continue;
@@ -64,25 +65,25 @@ pub(super) fn read(text: &str, options: &ReadOptions, out: &mut Output) {
                 }
                 out.job(offset, zone.as_deref(), entry);
             }
-            Err(fault) => {
-                let column = fault.column as usize - 1;
-                let value = line.get(column..).and_then(|rest| rest.split([' ', '\t']).next());
+            Err(FieldError { at, field, code }) => {
+                let value = line.get(at..).and_then(|rest| rest.split([' ', '\t']).next());
                 let value = value.unwrap_or_default();
                 let is_random = value.contains('~')
                     && matches!(Cron::Cronie.refuses(line.as_bytes(), has_user), None | Some(Field::Command));
                 let diagnostic = if is_random {
-                    Diagnostic::warning("random_range")
-                        .with("value", value)
-                        .with_fault(fault.field, fault.code)
+                    Diagnostic::warning("random_range").with("value", value).uncounted()
                 } else if has_user
-                    && fault.code == FaultCode::Missing
-                    && matches!(fault.field, Field::User | Field::Command)
+                    && code == FieldErrorCode::Missing
+                    && matches!(field, Field::User | Field::Command)
                 {
-                    short_line(line, fault.field)
+                    short_line(line, field)
                 } else {
-                    Diagnostic::invalid(fault.field, fault.code, value)
+                    Diagnostic::invalid(field, code, value)
                 };
-                out.report(offset + column, diagnostic);
+                out.report(offset + at, diagnostic);
+                if code == FieldErrorCode::LookAlike {
+                    out.look_alike_lines.push(number);
+                }
             }
         }
     }
@@ -92,9 +93,9 @@ pub(super) fn read(text: &str, options: &ReadOptions, out: &mut Output) {
 fn short_line(line: &str, field: Field) -> Diagnostic {
     let user = line.split_whitespace().next_back().filter(|_| field == Field::Command).unwrap_or_default();
     if lacks_user(user, "").is_some() {
-        Diagnostic::error("no_user").with_fault(field, FaultCode::Missing)
+        Diagnostic::error("no_user").uncounted()
     } else {
-        Diagnostic::invalid(field, FaultCode::Missing, "").with("user", user)
+        Diagnostic::invalid(field, FieldErrorCode::Missing, "").with("user", user)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{content_lines, eventbridge, systemd};
 use crate::entry::NICKNAMES;
-use crate::fault::Field;
+use crate::field::Field;
 use crate::look_alike;
 use crate::system::System;
 

@@ -7,13 +7,13 @@ use super::{
     Output, ReadOptions, canary, cron, eventbridge, from_hcl, from_tokens, from_yaml, github, helm, jenkins,
     kubernetes, list, spring, systemd,
 };
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Diagnostic;
 use crate::system::System;
 use syntax::tokens;
 
 pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
     let mut out = Output::new(text);
-    let chosen = options.system.and_then(System::from_id);
+    let chosen = options.system;
     if let (Some((unit, input)), None | Some(System::Systemd)) = (options.unit, chosen) {
         out.system = Some(System::Systemd);
         unit.read(input, text.len(), &mut out);
@@ -25,7 +25,6 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
     if chosen.is_none() {
         out.is_in_chart = options.chart.is_some();
         out.chart = options.chart.filter(|it| !it.is_template(options.name)).cloned();
-        out.chart_reader = options.chart_reader;
     }
     match (chosen, detect::format(text)) {
         (Some(System::Systemd), _) | (None, Format::Systemd) => {
@@ -46,8 +45,7 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
             }
         }
     }
-    let is_explained =
-        |it: &Diagnostic| it.severity == Severity::Error || it.code == "suspended" || it.to_fault().is_some();
+    let is_explained = |it: &Diagnostic| it.explains_missing_job() || it.code == "suspended";
     if out.entries.is_empty() && !out.diagnostics.iter().any(is_explained) {
         // A crontab without jobs is valid.
         let diagnostic = if out.system == Some(System::Cron) {

@@ -91,7 +91,7 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
             is_within(&["module"]) || item.literal().is_none() || map.get("eventpattern").is_some();
         if node.literal() == Some("") && is_optional {
             out.claim(&node, System::Eventbridge);
-            out.report(node.offset, Diagnostic::warning("empty_schedule").unread());
+            out.report(node.offset, Diagnostic::warning("empty_schedule").uncounted());
         } else if node.literal().is_some_and(placeholder::has_placeholder) {
             out.claim(&node, System::Eventbridge);
             out.report(node.offset, placeholder::warning(&node.text));
@@ -184,7 +184,7 @@ fn read_call(node: &Node, mut settings: Settings, takes_any_unit: bool, out: &mu
         Some(rate @ ("rate", _)) if !takes_any_unit && needs_scheduler(rate) => {
             out.report(
                 node.offset,
-                Diagnostic::warning("rate_unit").with("value", &node.text).unread().advisory(),
+                Diagnostic::warning("rate_unit").with("value", &node.text).uncounted().advisory(),
             );
         }
         Some(("rate", rate)) if is_rate(rate) && settings.policy.is_suspended => {

@@ -5,7 +5,8 @@ use super::tree::{Kind, Node};
 use super::{Output, canary, eventbridge, from_yaml, pitfalls, placeholder};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::entry::{Entry, NICKNAMES, word};
-use crate::fault::{FaultCode, Field};
+use crate::field::Field;
+use crate::field_error::FieldErrorCode;
 use crate::syntax::Syntax;
 use crate::system::System;
 use crate::times::Times;
@@ -39,7 +40,7 @@ pub(super) fn read_as(
         }
         Kind::Editable | Kind::Literal | Kind::Null => parse(&fields, system, Syntax::of(system)?),
         Kind::Unquoted => Err((0, from_yaml::needs_quotes(node))),
-        _ => Err((0, Diagnostic::warning("unresolved").with("value", text).unread())),
+        _ => Err((0, Diagnostic::warning("unresolved").with("value", text).uncounted())),
     };
     let mut entry = match parsed {
         Ok(entry) => Entry { name: Some(settings.name.clone()), policy: settings.policy, ..entry },
@@ -67,7 +68,10 @@ pub(super) fn read_as(
         out.report(node.offset, Diagnostic::note("suspended"));
     }
     if has_unknown_days {
-        out.report(node.offset, Diagnostic::warning("unknown_days").with("value", text).unread().advisory());
+        out.report(
+            node.offset,
+            Diagnostic::warning("unknown_days").with("value", text).uncounted().advisory(),
+        );
     } else {
         out.job(node.offset, settings.zone.as_deref(), entry);
     }
@@ -129,16 +133,13 @@ fn parse(fields: &[&str], system: System, syntax: Syntax) -> Result<Entry, (usiz
             return Err((1, Diagnostic::error("invalid_interval").with("value", duration)));
         }
         ["@every", _] if system == System::Kubernetes => {
-            return Err((
-                0,
-                Diagnostic::interval(&fields.join(" ")).with_fault(Field::Nickname, FaultCode::Interval),
-            ));
+            return Err((0, Diagnostic::interval(&fields.join(" "))));
         }
         [name] if name.starts_with('@') => {
             let meaning = NICKNAMES.iter().find(|(known, _)| known == name).and_then(|(_, fields)| *fields);
             let meaning = meaning
                 .filter(|_| matches!(system, System::Kubernetes | System::Spring))
-                .ok_or_else(|| (0, Diagnostic::invalid(Field::Nickname, FaultCode::Extension, name)))?;
+                .ok_or_else(|| (0, Diagnostic::invalid(Field::Nickname, FieldErrorCode::Extension, name)))?;
             let fields: Vec<_> = syntax.has_seconds.then_some("0").into_iter().chain(meaning).collect();
             (syntax.parse(&fields)?, Some(meaning))
         }

@@ -3,7 +3,8 @@
 use super::tree::{Kind, Node, is_key};
 use super::{Output, template};
 use crate::diagnostic::Diagnostic;
-use crate::fault::{FaultCode, Field};
+use crate::field::Field;
+use crate::field_error::FieldErrorCode;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use syntax::ErrorKind;
@@ -26,7 +27,7 @@ pub(super) fn documents(text: &str, out: &mut Output) -> Vec<Node> {
     if let Some((error, reason)) = stream.error {
         let diagnostic = match error.kind {
             ErrorKind::TooDeep => Diagnostic::error("too_complex"),
-            _ => Diagnostic::error("yaml_syntax").with("reason", reason),
+            ErrorKind::Syntax => Diagnostic::error("yaml_syntax").with("reason", reason),
         };
         out.report(error.at.min(text.trim_end().len()), diagnostic);
     }
@@ -62,7 +63,7 @@ fn convert(text: &str, element: &Element, usage: Usage, out: &mut Output) -> Nod
 
 /// The error for a scalar of [`Kind::Unquoted`].
 pub(super) fn needs_quotes(node: &Node) -> Diagnostic {
-    Diagnostic::invalid(Field::Minute, FaultCode::NeedsQuotes, &node.text)
+    Diagnostic::invalid(Field::Minute, FieldErrorCode::NeedsQuotes, &node.text)
         .with("fix", format!("\"{}\"", node.text))
 }
 

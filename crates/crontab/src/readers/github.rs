@@ -95,7 +95,7 @@ fn report_malformed(root: &Node, triggers: &Node, out: &mut Output) {
         wrong.extend(["schedules", "cron", "timezone"].iter().filter_map(|key| triggers.get(key)));
     }
     for event in triggers.items().into_iter().filter(|it| it.literal() == Some("schedule")) {
-        out.report(event.offset, Diagnostic::warning("empty_schedule").unread());
+        out.report(event.offset, Diagnostic::warning("empty_schedule").uncounted());
     }
     let is_template = out.is_template();
     for node in wrong {
@@ -106,7 +106,7 @@ fn report_malformed(root: &Node, triggers: &Node, out: &mut Output) {
         let may_be_rendered =
             matches!(node.kind, Kind::Dynamic) || (is_template && matches!(node.kind, Kind::Null));
         let diagnostic = if may_be_rendered {
-            Diagnostic::warning("unresolved").with("value", "schedule").unread()
+            Diagnostic::warning("unresolved").with("value", "schedule").uncounted()
         } else {
             Diagnostic::error("schedule_list")
         };

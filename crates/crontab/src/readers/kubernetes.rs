@@ -3,7 +3,6 @@
 use super::settings::{Scope, Settings, boolean};
 use super::tree::{self, Kind, Node, Path};
 use super::{Output, detect, expression, placeholder};
-use crate::Chart;
 use crate::diagnostic::Diagnostic;
 use crate::job::ConcurrencyPolicy;
 use crate::system::System;
@@ -18,14 +17,13 @@ fn is_cron_job(node: &Node) -> bool {
 }
 
 /// Whether a `schedule` outside a `CronJob` is read by Kubernetes's rules. Otherwise it is only named.
-fn may_be_cron_job(schedule: &Node, ancestors: &Path, chart: Option<Chart>) -> bool {
+fn may_be_cron_job(schedule: &Node, ancestors: &Path) -> bool {
     let text = &schedule.text;
     let is_foreign = ancestors.iter().any(|(key, _)| matches!(*key, "resource" | "functions"));
     let is_for_another = schedule.literal().is_some()
         && !expression::is_valid_for(text, System::Kubernetes)
         && expression::is_valid_somewhere(text);
-    (detect::is_expression(text) || detect::lacks_field(text))
-        && (chart == Some(Chart::CronJobs) || !(is_foreign || is_for_another))
+    (detect::is_expression(text) || detect::lacks_field(text)) && !is_foreign && !is_for_another
 }
 
 /// Whether a schedule may be one of Renovate's time windows, whose minute must be `*`. Its presets are JSON files of any name.
@@ -46,19 +44,19 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     if let Some(schedule) = map.get("schedule")
         && !out.is_traced(schedule)
     {
-        read_job(path, schedule, reader(path, out), out);
+        read_job(path, schedule, out);
     }
 }
 
-/// What reads the `schedule` of the map at `path`, if that is known. Those of a chart's own `CronJob` objects are already read.
-fn reader(path: &Path, out: &Output) -> Option<Chart> {
-    let Some(chart) = &out.chart else { return out.chart_reader };
+/// Whether the map at `path` is a value for a Helm chart's own templates. Those that reach a `CronJob` are already read, so any
+/// other is for an unknown scheduler.
+fn is_own_chart_value(path: &Path, out: &Output) -> bool {
     let section = path.get(1).map_or("", |it| it.0);
-    if chart.is_for_another_chart(section) { None } else { Some(Chart::Other) }
+    out.chart.as_ref().is_some_and(|chart| !chart.is_for_another_chart(section))
 }
 
 /// Reads the schedule of the map at `path`, with the settings beside it.
-fn read_job(path: &Path, schedule: &Node, chart: Option<Chart>, out: &mut Output) {
+fn read_job(path: &Path, schedule: &Node, out: &mut Output) {
     let [ancestors @ .., (key, map)] = path else { return };
     let scope = Scope { root: path[0].1, map };
     let is_manifest = *key == "spec" && ancestors.last().is_some_and(|(_, parent)| is_cron_job(parent));
@@ -70,13 +68,11 @@ fn read_job(path: &Path, schedule: &Node, chart: Option<Chart>, out: &mut Output
     };
     let is_in_resource = ancestors.iter().any(|(_, node)| is_resource(node))
         || (is_resource(map) && (!is_cron_job(map) || map.get("metadata").and(map.get("spec")).is_some()));
-    if !is_manifest && chart.map_or(is_in_resource, |it| it == Chart::Other) {
+    if !is_manifest && (is_in_resource || is_own_chart_value(path, out)) {
         return;
     }
-    let (first, is_assumed) = (out.diagnostics.len(), !is_known && chart != Some(Chart::CronJobs));
-    if (!is_known && !may_be_cron_job(schedule, ancestors, chart))
-        || (is_assumed && may_be_renovate(schedule, path, out))
-    {
+    let (first, is_assumed) = (out.diagnostics.len(), !is_known);
+    if is_assumed && (!may_be_cron_job(schedule, ancestors) || may_be_renovate(schedule, path, out)) {
         return;
     }
     if is_assumed {
@@ -178,7 +174,7 @@ fn check_structure(scope: Scope, ancestors: &Path, out: &mut Output) {
         }
         if map.get("spec").and_then(|spec| spec.get("schedule")).is_none() {
             out.system.get_or_insert(System::Kubernetes);
-            out.report(map.offset, Diagnostic::warning("missing_schedule").unread());
+            out.report(map.offset, Diagnostic::warning("missing_schedule").uncounted());
             let members = map.get("spec").map_or(&[][..], Node::children);
             for (key, value) in members.iter().filter(|(_, value)| detect::is_expression(&value.text)) {
                 out.report(

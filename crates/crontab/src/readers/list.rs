@@ -6,17 +6,11 @@ use super::{Output, content_lines, detect, eventbridge, expression, github, jenk
 use crate::diagnostic::Diagnostic;
 use crate::syntax::Syntax;
 use crate::system::System;
-use crate::table::Variable;
 
 pub(super) fn read(text: &str, system: System, is_assumed: bool, out: &mut Output) {
     let mut zone = None;
     for (offset, line) in content_lines(text) {
         if let Some(name) = line.strip_prefix("TZ=").filter(|_| system == System::Jenkins) {
-            out.variables.push(Variable {
-                line: out.locate(offset).0,
-                name: "TZ".to_owned(),
-                value: name.to_owned(),
-            });
             if !text[..offset].trim().is_empty() {
                 out.report(offset, Diagnostic::warning("late_zone"));
             }

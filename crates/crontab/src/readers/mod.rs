@@ -34,7 +34,6 @@ pub use mention::has_expression;
 pub(crate) use placeholder::is_placeholder;
 pub(crate) use systemd::UnitFiles;
 
-use crate::Chart;
 use crate::cron::Cron;
 use crate::diagnostic::Diagnostic;
 use crate::entry::Entry;
@@ -47,16 +46,12 @@ use tree::{Kind, Node};
 /// The maximum number of jobs in one file.
 const MAX_JOBS: usize = 2_000;
 
-/// The IDs of the supported schedulers. Later versions add more.
-pub const SYSTEMS: &[&str] =
-    &["cron", "kubernetes", "github", "systemd", "eventbridge", "quartz", "spring", "jenkins"];
-
 /// What the caller knows about a file.
 #[derive(Clone, Copy, Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts about the file")]
 pub(crate) struct ReadOptions<'a> {
-    /// One of [`SYSTEMS`], which overrides detection.
-    pub(crate) system: Option<&'a str>,
+    /// The scheduler that the caller chose, which overrides detection.
+    pub(crate) system: Option<System>,
     /// A user column precedes the command, as in `/etc/crontab`.
     pub(crate) has_user: bool,
     /// The file's path shows that it is the crontab of one user.
@@ -69,8 +64,6 @@ pub(crate) struct ReadOptions<'a> {
     pub(crate) chart: Option<&'a Arc<HelmChart>>,
     /// The file's name, by which its chart knows a template.
     pub(crate) name: &'a str,
-    /// What reads every `schedule` in the file, according to the caller.
-    pub(crate) chart_reader: Option<Chart>,
     /// Whether an overlay may replace the schedule of a `CronJob`.
     pub(crate) may_be_patched: bool,
     /// The systemd unit that the file is a part of, and the file's index among the inputs.
@@ -98,12 +91,13 @@ pub(crate) struct Output {
     is_in_chart: bool,
     /// Whether a value that is not read as a schedule may still be that of one of the chart's `CronJob` objects.
     may_feed_cron_job: bool,
-    chart_reader: Option<Chart>,
     /// Whether the file is for another cloud, whose `cron(…)` is not read as AWS does.
     is_foreign: bool,
     pub(crate) entries: Vec<Entry>,
     pub(crate) diagnostics: Vec<Diagnostic>,
     pub(crate) variables: Vec<Variable>,
+    /// The lines of a crontab whose schedule has a Unicode look-alike of an ASCII character.
+    pub(crate) look_alike_lines: Vec<u32>,
     pub(crate) zones: Vec<String>,
 }
 

@@ -1,7 +1,7 @@
 //! Reports valid cron expressions that rarely do what their author meant.
 
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::fault::Field;
+use crate::field::Field;
 use crate::times::Times;
 
 /// The diagnostics for an expression, each with the index of its field. An explicit range is taken as deliberate.

@@ -31,5 +31,5 @@ pub(super) fn has_placeholder(value: &str) -> bool {
 
 /// The warning for a schedule that a deployment replaces.
 pub(super) fn warning(value: &str) -> Diagnostic {
-    Diagnostic::warning("placeholder").with("value", value).unread()
+    Diagnostic::warning("placeholder").with("value", value).uncounted()
 }

@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Kind {
     /// A scalar that is in the file byte for byte and used once, so it can be edited in place.
     Editable,
@@ -19,7 +19,7 @@ pub(super) enum Kind {
     Map(Arc<[(String, Node)]>),
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Node {
     pub(super) offset: usize,
     pub(super) text: String,

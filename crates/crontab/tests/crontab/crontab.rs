@@ -3,7 +3,7 @@
 use crate::analyzed::{
     MONDAY, analyze, analyze_with, analyze_with_user, diagnostics, invalid_fields, options,
 };
-use crontab::{Analysis, Clocks, Crontab, Demand, Extent, Refusal, Terms, Zone};
+use crontab::{Analysis, Clocks, Crontab, Demand, Extent, Refusal, System, Terms, Zone};
 use proptest::prelude::*;
 use serde::Deserialize;
 
@@ -27,7 +27,7 @@ fn table() -> Table {
 /// Analyzes text as a crontab, unless it is recognized as another scheduler's file.
 fn analyze_as_crontab(text: &[u8], mut options: crontab::Options) -> Analysis {
     let analysis = analyze_with(text, &options);
-    if analysis.files[0].system != "unknown" {
+    if analysis.files[0].system != System::Unknown {
         return analysis;
     }
     options.system = Some("cron".to_owned());
@@ -72,10 +72,7 @@ fn a_file_without_moves_is_returned_unchanged() {
         [(&real[..], false), (b"", false), (b"\n\n", false), (b"*/5 * * * * root x\n", true)]
     {
         let crontab = Crontab::read(text, has_user).unwrap();
-        if !text.trim_ascii().is_empty() {
-            let analysis = if has_user { analyze_with_user(text) } else { analyze(text) };
-            assert_eq!(invalid_fields(diagnostics(&analysis)), []);
-        }
+        assert_eq!(invalid_fields(crontab.diagnostics()), []);
         let clocks = Clocks { others: vec![("Asia/Bangkok".into(), Zone::default())], ..Clocks::default() };
         let week = crontab.week(MONDAY, &clocks, &[]).unwrap();
         let spread = week.spread(&Terms { bound: 100, max_shift: 59 }).unwrap();
@@ -212,7 +209,7 @@ proptest! {
         let mut options = options();
         options.has_user = has_user;
         let analysis = analyze_as_crontab(text.as_bytes(), options.clone());
-        prop_assume!(analysis.files[0].system == "cron");
+        prop_assume!(analysis.files[0].system == System::Cron);
         let lines: Vec<&str> = text.split_inclusive('\n').collect();
         prop_assert_eq!(analysis.files[0].text.lines().count(), lines.len());
         for job in &analysis.jobs {

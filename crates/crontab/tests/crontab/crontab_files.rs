@@ -4,7 +4,7 @@
 use crate::analyzed::{
     MONDAY, analyze, analyze_with, analyze_with_user, diagnostics, invalid_fields, job, options,
 };
-use crontab::{Analysis, Extent, MendCode, Options, Proposal, Severity};
+use crontab::{Analysis, Extent, MendCode, Options, Proposal, Severity, System};
 
 fn file(name: &str) -> Vec<u8> {
     std::fs::read(format!("{}/../../tests/crontabs/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
@@ -153,7 +153,7 @@ fn a_misplaced_user_column_is_reported() {
 fn kubernetes_skips_a_run_in_spring_and_repeats_it_in_autumn() {
     let analysis = read("13-kubernetes.yaml");
     let manifest = &analysis.files[0];
-    assert_eq!((manifest.system, problems(&analysis), manifest.crons.len()), ("kubernetes", vec![], 0));
+    assert_eq!((manifest.system, problems(&analysis), manifest.crons.len()), (System::Kubernetes, vec![], 0));
     let job = &analysis.jobs[0];
     assert_eq!(
         (&*job.schedule, &*job.command, job.zone.as_deref()),
@@ -175,18 +175,18 @@ fn detects_github_systemd_and_jenkins_files() {
         analysis.jobs.iter().map(|it| (it.line, &*it.schedule, &*it.command, it.zone.as_deref())).collect();
     let utc = Some("UTC");
     assert_eq!(jobs, [(4, "30 5 * * 1,3", "nightly", utc), (5, "20/15 * * * *", "nightly", utc)]);
-    assert_eq!((analysis.files[0].system, invalid(&analysis)), ("github", vec![]));
+    assert_eq!((analysis.files[0].system, invalid(&analysis)), (System::Github, vec![]));
 
     let timer = "[Unit]\nDescription=Backup\n\n[Timer]\nOnCalendar=Mon..Fri *-*-* 02:30:00\nOnCalendar=hourly\nOnBootSec=5min\nPersistent=true\n";
     let analysis = analyze(timer);
-    assert_eq!((analysis.files[0].system, &*analysis.jobs[0].command), ("systemd", "Backup"));
+    assert_eq!((analysis.files[0].system, &*analysis.jobs[0].command), (System::Systemd, "Backup"));
     assert_eq!((lines(&analysis, "interval"), problems(&analysis)), (vec![7], vec![]));
     assert_eq!(
         analysis.week.starts.iter().map(|it| (it.count, it.first)).collect::<Vec<_>>(),
         [(5, Some(150)), (168, Some(0))]
     );
 
-    assert_eq!(analyze("TZ=Europe/Berlin\nH 2 * * *\nH/15 * * * 1-5\n").files[0].system, "jenkins");
+    assert_eq!(analyze("TZ=Europe/Berlin\nH 2 * * *\nH/15 * * * 1-5\n").files[0].system, System::Jenkins);
 }
 
 #[test]
@@ -208,13 +208,13 @@ fn each_job_of_a_list_keeps_its_own_name_and_zone() {
 #[test]
 fn finds_a_schedule_in_code_and_ignores_the_other_lines() {
     for (text, system, schedule) in [
-        ("rule {\n  name = \"a\"\n  at = \"cron(0 2 * * ? *)\"\n}\n", "eventbridge", "0 2 * * ? *"),
+        ("rule {\n  name = \"a\"\n  at = \"cron(0 2 * * ? *)\"\n}\n", System::Eventbridge, "0 2 * * ? *"),
         (
             "@Component\n@Scheduled(cron = \"0 0 2 * * MON-FRI\")\nvoid run() {}\n",
-            "spring",
+            System::Spring,
             "0 0 2 * * MON-FRI",
         ),
-        ("pipeline {\n  triggers { cron('15 4 * * 1-5') }\n}\n", "jenkins", "15 4 * * 1-5"),
+        ("pipeline {\n  triggers { cron('15 4 * * 1-5') }\n}\n", System::Jenkins, "15 4 * * 1-5"),
     ] {
         let analysis = analyze(text);
         let schedules: Vec<_> = analysis.jobs.iter().map(|it| &*it.schedule).collect();
@@ -226,7 +226,7 @@ fn finds_a_schedule_in_code_and_ignores_the_other_lines() {
 #[test]
 fn eventbridge_counts_weekdays_from_sunday_as_one() {
     let analysis = read("15-eventbridge.cron");
-    assert_eq!((analysis.files[0].system, invalid(&analysis)), ("eventbridge", vec![]));
+    assert_eq!((analysis.files[0].system, invalid(&analysis)), (System::Eventbridge, vec![]));
     let names: Vec<_> = analysis.jobs.iter().map(|it| &*it.command).collect();
     assert_eq!(names, ["daily-report", "evening", "last", "poll"]);
     // The last Friday of January is the 30th; Monday to Friday are 2 to 6.
@@ -238,7 +238,7 @@ fn eventbridge_counts_weekdays_from_sunday_as_one() {
 #[test]
 fn a_question_mark_is_never_a_command() {
     let analysis = analyze_with(file("16-quartz.cron"), &week_in("UTC", MONDAY + 7));
-    assert_eq!(analysis.files[0].system, "quartz");
+    assert_eq!(analysis.files[0].system, System::Quartz);
     assert_eq!(
         analysis.jobs.iter().map(|it| &*it.command).collect::<Vec<_>>(),
         ["noon", "fifteen", "first", "half", "third-friday"]

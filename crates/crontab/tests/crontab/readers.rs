@@ -1,7 +1,7 @@
 //! Tests that each reader applies every setting that affects a job's starts, or reports it.
 
 use crate::analyzed::invalid_fields;
-use crontab::{Analysis, ConcurrencyPolicy, Input, Options, Severity};
+use crontab::{Analysis, ConcurrencyPolicy, Input, Options, Severity, System};
 
 /// Options that analyze the week of Monday, 1 June 2026, and treat the input as typed text rather than a file.
 fn options() -> Options {
@@ -29,7 +29,7 @@ fn summary(text: &str) -> String {
     let diagnostics =
         file.diagnostics.iter().filter(|it| !matches!(it.code, "controller_zone" | "best_effort"));
     let diagnostics = diagnostics.map(|it| format!("{}:{}", it.code, it.line));
-    std::iter::once(file.system.to_owned()).chain(jobs).chain(diagnostics).collect::<Vec<_>>().join(", ")
+    std::iter::once(file.system.id().to_owned()).chain(jobs).chain(diagnostics).collect::<Vec<_>>().join(", ")
 }
 
 /// The expected summary and the input of each case.
@@ -102,9 +102,8 @@ fn ranges_are_those_of_the_scheduler() {
 
 #[test]
 fn a_stray_zero_byte_is_not_utf16() {
-    let mut options = options();
-    options.system = Some("cron".into());
-    assert_eq!(invalid_fields(&analyze("\0\n59", &options).files[0].diagnostics).len(), 2);
+    let crontab = crontab::Crontab::read(b"\0\n59", false).unwrap();
+    assert_eq!(invalid_fields(crontab.diagnostics()).len(), 2);
 }
 
 #[test]
@@ -168,4 +167,19 @@ fn the_limit_counts_schedules_and_not_other_lines() {
     let analysis = analyze(&jobs, &options());
     let errors = analysis.files[0].diagnostics.iter().filter(|it| it.severity == Severity::Error);
     assert_eq!((analysis.jobs.len(), errors.count()), (2_000, 1));
+}
+
+#[test]
+fn only_a_supported_scheduler_can_be_selected() {
+    let select = |id: &str| {
+        let mut options = options();
+        options.system = Some(id.to_owned());
+        let analysis = crontab::analyze(&[Input::new("", b"0 2 * * *")], &options, &|_, _, _| None);
+        analysis.map(|it| it.files[0].system).map_err(|error| error.code())
+    };
+    for system in System::SUPPORTED {
+        assert_eq!(select(system.id()), Ok(*system));
+        assert_eq!(serde_json::to_value(system).unwrap(), system.id());
+    }
+    assert_eq!(select(System::Unknown.id()), Err("unknown_system"));
 }

@@ -3,7 +3,7 @@
 use super::summary::{first_day, instant};
 use super::{MESSAGES, description, diagnostic};
 use crate::{CsvWriter, Language};
-use crontab::{Analysis, ClockChange, CrontabView, Diagnostic, Error, Job, Pair, Spread, WeekView};
+use crontab::{Analysis, ClockChange, Diagnostic, Error, Job, Pair, Spread, System, WeekView};
 use serde::Serialize;
 use std::io::{self, Write};
 
@@ -12,8 +12,6 @@ const JSON_VERSION: u32 = 1;
 #[derive(Serialize)]
 struct Report<'a> {
     version: u32,
-    /// The first file, in the shape that predates `files` and `jobs`.
-    crontab: Option<CrontabView>,
     first_day: String,
     zone: Option<&'a str>,
     files: Vec<FileReport<'a>>,
@@ -30,7 +28,7 @@ struct Report<'a> {
 #[derive(Serialize)]
 struct FileReport<'a> {
     name: &'a str,
-    system: &'a str,
+    system: System,
     diagnostics: Vec<DiagnosticReport<'a>>,
     /// The text after the proposed moves, if it is UTF-8.
     rewritten: Option<&'a str>,
@@ -64,7 +62,6 @@ pub(super) fn write_json(analysis: &Analysis, language: Language, output: &mut d
     });
     let report = Report {
         version: JSON_VERSION,
-        crontab: analysis.views().next(),
         first_day: first_day(analysis),
         zone: (!analysis.zone.is_empty()).then_some(&analysis.zone),
         files: files.collect(),
@@ -115,7 +112,7 @@ pub(super) fn write_csv(analysis: &Analysis, language: Language, output: &mut dy
             &starts,
             &job.command,
             &file.name,
-            file.system,
+            file.system.id(),
             &description(job, language),
             &next_run.unwrap_or_default(),
             moved.map_or("", |it| &it.to),

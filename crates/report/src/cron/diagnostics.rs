@@ -1,7 +1,7 @@
 //! Sentences for the cron analyzer's diagnostics and fixes.
 
 use crate::{Catalog, Language};
-use crontab::{Diagnostic, MendCode};
+use crontab::{Diagnostic, MendCode, System};
 use std::fmt::Display;
 
 static MESSAGES: Catalog = Catalog::new(
@@ -41,8 +41,8 @@ pub fn diagnostic(diagnostic: &Diagnostic, language: Language) -> String {
 }
 
 /// The display name of a scheduler.
-pub fn system_name(id: &str, language: Language) -> String {
-    label("system", id, language)
+pub fn system_name(system: System, language: Language) -> String {
+    label("system", system.id(), language)
 }
 
 /// The sentence for a change that makes cron accept a file.

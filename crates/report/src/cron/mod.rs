@@ -15,7 +15,7 @@ pub use summary::{job_notes, run_time};
 pub use text::write_changes;
 
 use crate::{Catalog, Format, Language, Options, printable};
-use crontab::{Analysis, Error, SYSTEMS};
+use crontab::{Analysis, Error, System};
 use std::io::{self, Write};
 use summary::Summary;
 
@@ -46,9 +46,10 @@ pub fn write(
 /// What went wrong and what to do, without the location.
 pub fn error(error: &Error, language: Language) -> String {
     let value = printable(error.value().unwrap_or_default());
+    let systems: Vec<_> = System::SUPPORTED.iter().map(|system| system.id()).collect();
     MESSAGES.format(
         language,
         &format!("errors.{}", error.code()),
-        &[("value", &value), ("systems", &SYSTEMS.join(", "))],
+        &[("value", &value), ("systems", &systems.join(", "))],
     )
 }

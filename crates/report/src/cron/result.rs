@@ -2,13 +2,12 @@
 
 use super::summary::{Statement, Summary};
 use crate::printable;
-use crontab::internal::{Failure, Outcome};
-use crontab::{Diagnostic, File};
+use crontab::{Diagnostic, Failure, File, Outcome};
 use std::collections::BTreeSet;
 
 impl<'a> Summary<'a> {
     pub(super) fn result(&self) -> Vec<Statement<'a>> {
-        let Outcome { failures, unchecked, warnings } = Outcome::of(self.analysis);
+        let Outcome { failures, unchecked, warnings } = self.analysis.outcome();
         let mut lines = Vec::new();
         if !unchecked.is_empty() {
             let files: Vec<_> = unchecked.iter().map(|it| self.file_name(it)).collect();

@@ -5,9 +5,8 @@ use super::mentions::{DECLARATIONS, code_lines, mentions_schedule};
 use crate::command::Context;
 use crate::command::context::MIB;
 use crate::host::FileKind;
-use crontab::internal::{Project, analyze_project, has_expression};
-use crontab::{File, Input, Options, Severity, declares_schedule};
-use settings::internal::has_template_extension;
+use crontab::{File, Input, Options, Severity, System, declares_schedule, has_expression};
+use settings::has_template_extension;
 use std::io::{self, ErrorKind};
 
 /// The limit for one file in a directory. It is above the analyzer's own, so that a schedule in a larger file is noticed.
@@ -150,11 +149,9 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, charts: &mut Charts, context
         return unread();
     }
     let is_declared = kind == Kind::Schedule || (kind == Kind::Structured && has(&DECLARATIONS));
-    let mut project = Project::default();
-    project.charts.extend(chart.map(|it| (name.to_owned(), it)));
-    let Ok(analysis) =
-        analyze_project(&[Input::new(name, &bytes)], &Options::default(), &project, &|_, _, _| None)
-    else {
+    let mut options = Options::default();
+    options.project.charts.extend(chart.map(|it| (name.to_owned(), it)));
+    let Ok(analysis) = crontab::analyze(&[Input::new(name, &bytes)], &options, &|_, _, _| None) else {
         let is_certain = kind == Kind::Schedule || declares_schedule(&text);
         let may_have_schedule = is_declared || has(&["schedule: ", "Schedule: "]) && has(&[" * *"]);
         return if may_have_schedule { Content::TooLarge { is_certain } } else { unread() };
@@ -169,7 +166,7 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, charts: &mut Charts, context
     let is_schedule = match kind {
         // Only the analyzer's report says where the syntax error is.
         Kind::Structured if is_yaml && has_code("yaml_syntax") && hides_schedule() => true,
-        _ if file.system == "cron" && only_quotes_crontab(file, kind) => false,
+        _ if file.system == System::Cron && only_quotes_crontab(file, kind) => false,
         Kind::Structured
             if has_code("assumed_system")
                 && has_code("every_minute")
@@ -178,12 +175,12 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, charts: &mut Charts, context
             false
         }
         Kind::Schedule => true,
-        Kind::Structured if file.system == "unknown" => is_declared && (is_broken || is_template()),
+        Kind::Structured if file.system == System::Unknown => is_declared && (is_broken || is_template()),
         // Any lines, such as those of a properties file, are read as a crontab.
-        Kind::Structured if file.system != "cron" => !has_code("no_schedule"),
+        Kind::Structured if file.system != System::Cron => !has_code("no_schedule"),
         Kind::Text if name.contains("cron") && has_code("template_line") => true,
         Kind::Text if name.contains("crontab.") && is_template() => true,
-        _ => file.system == "cron" && !analysis.jobs.is_empty() && !has_code("no_command"),
+        _ => file.system == System::Cron && !analysis.jobs.is_empty() && !has_code("no_command"),
     };
     let may_have_schedule = has_code("unread_schedule") || (is_broken && has(&["cron: "]));
     match is_schedule {

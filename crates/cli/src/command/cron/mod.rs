@@ -9,14 +9,12 @@ mod mentions;
 use super::context::Source;
 use super::{Arguments, Context, Error, Status, Subcommand, flag, time};
 use crate::host::Stream;
-use crontab::internal::{Outcome, analyze_project};
-use crontab::{Analysis, Input, JobOptions, Options};
+use crontab::{Analysis, Input, JobOptions, Options, Refusal, System};
 use inputs::Inputs;
 use report::{Catalog, Format, printable};
 
 pub(super) static COMMAND: Subcommand = Subcommand {
     name: "cron",
-    aliases: &["crontab"],
     messages: Catalog::new(
         include_str!("../../../messages/cron.en.json"),
         include_str!("../../../messages/cron.th.json"),
@@ -30,8 +28,9 @@ pub(super) static COMMAND: Subcommand = Subcommand {
 const LOCAL_ZONE: &str = "";
 
 fn flags() -> Vec<clap::Arg> {
+    let systems: Vec<_> = System::SUPPORTED.iter().map(|system| system.id()).collect();
     vec![
-        flag::value("system", "NAME").value_parser(crontab::SYSTEMS.to_vec()).help_heading("schedule"),
+        flag::value("system", "NAME").value_parser(systems).help_heading("schedule"),
         flag::value("exclude", "PATTERN").help_heading("schedule"),
         flag::switch("strict").help_heading("schedule"),
         flag::switch("user").help_heading("schedule"),
@@ -62,15 +61,16 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     let chart_of = |it: &Source| Some((it.name.clone(), charts.of_values(&it.name, context)?));
     project.charts = sources.iter().filter_map(chart_of).collect();
     project.charts.extend(charts.by_template());
+    options.project = project;
     let inputs: Vec<_> = sources.iter().map(Source::input).collect();
     // A host that has no local zone runs on UTC.
     let zones = |name: &str, from, to| {
         context.host.zone_offsets(name, from, to).or_else(|| (name == LOCAL_ZONE).then(|| vec![(from, 0)]))
     };
-    let analysis = analyze_project(&inputs, &options, &project, &zones)
-        .map_err(|error| convert(&error, &inputs, context))?;
+    let analysis =
+        crontab::analyze(&inputs, &options, &zones).map_err(|error| convert(&error, &inputs, context))?;
     print(&analysis, arguments.format(), context)?;
-    Ok(Status::findings_if(!Outcome::of(&analysis).failures.is_empty()))
+    Ok(Status::findings_if(!analysis.outcome().failures.is_empty()))
 }
 
 fn options(arguments: &Arguments, context: &Context<'_>) -> Result<Options, Error> {
@@ -114,10 +114,10 @@ fn job_setting(flag: &str, pair: &str) -> Option<JobOptions> {
 
 fn convert(error: &crontab::Error, inputs: &[Input<'_>], context: &Context<'_>) -> Error {
     let sentence = report::cron::error(error, context.options.language);
-    let converted = match error.code() {
-        "unknown_zone" => Error::new("no_such_zone", sentence).explained_by("refused"),
-        "invalid_date" => Error::new("not_a_day", sentence).explained_by("refused"),
-        code => Error::new("refused", format!("{sentence} ({code})")),
+    let converted = match error.refusal() {
+        Refusal::UnknownZone => Error::new("no_such_zone", sentence).explained_by("refused"),
+        Refusal::InvalidDate => Error::new("not_a_day", sentence).explained_by("refused"),
+        other => Error::new("refused", format!("{sentence} ({})", other.code())),
     };
     let name = error.file().or(error.line().map(|_| ""));
     match inputs.iter().find(|input| Some(input.name) == name) {

@@ -10,7 +10,7 @@ use crate::system::System;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A chart's templates and default values.
-#[derive(Debug)]
+#[derive(PartialEq, Eq, Debug)]
 pub struct HelmChart {
     pub(super) trace: Trace,
     /// `None` if `values.yaml` cannot be read.

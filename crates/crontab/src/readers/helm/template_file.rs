@@ -52,7 +52,7 @@ pub(in crate::readers) fn read(document: &Node, name: &str, chart: &HelmChart, o
     }
     remove_repeats(first_diagnostic, out);
     if comes_from_values {
-        let warning = Diagnostic::warning("unresolved").with("value", &place.text).traced().unread();
+        let warning = Diagnostic::warning("unresolved").with("value", &place.text).traced().uncounted();
         out.report(place.offset, warning);
     }
 }

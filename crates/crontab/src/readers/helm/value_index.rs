@@ -4,7 +4,7 @@ use crate::readers::tree::{self, Kind, Node};
 use std::collections::BTreeMap;
 
 /// Each node by its keys. An item of a list has its index as its key.
-#[derive(Debug, Default)]
+#[derive(PartialEq, Eq, Debug, Default)]
 pub(super) struct ValueIndex(BTreeMap<Vec<String>, Node>);
 
 /// What one file says about a value.

@@ -1,7 +1,8 @@
 //! Parses an `OnCalendar=` expression: `[weekdays] [date] [time] [zone]`, as in systemd.time(7).
 
-use super::component::{Component, Error, MICROS};
-use crate::fault::{FaultCode, Field};
+use super::component::{Component, MICROS};
+use crate::field::Field;
+use crate::field_error::{FieldError, FieldErrorCode};
 use crate::times::{Change, Dates, EVERY_YEAR, Special, Times};
 use std::ops::Range;
 
@@ -36,7 +37,7 @@ pub(super) struct Calendar<'a> {
 }
 
 impl<'a> Calendar<'a> {
-    pub(super) fn parse(text: &'a str) -> Result<Self, Error> {
+    pub(super) fn parse(text: &'a str) -> Result<Self, FieldError> {
         let (body, zone) = split_zone(text);
         if let Some(meaning) = shorthand(body) {
             return Ok(Calendar { zone, time: None, ..Calendar::parse(meaning)? });
@@ -47,7 +48,7 @@ impl<'a> Calendar<'a> {
             None => 0x7f,
         };
         let calendar = if let Some((at, word)) = words.next_if(|(_, word)| word.starts_with('@')) {
-            let unreadable = Error::new(at, Field::Nickname, FaultCode::Unreadable);
+            let unreadable = FieldError::new(at, Field::Nickname, FieldErrorCode::Unreadable);
             let calendar = Calendar::of_timestamp(weekdays, &word[1..]).ok_or(unreadable)?;
             Calendar { ignored_zone: zone.filter(|zone| *zone != "UTC"), ..calendar }
         } else {
@@ -55,7 +56,7 @@ impl<'a> Calendar<'a> {
             Calendar { zone, ..Calendar::of_words(weekdays, date, words.next())? }
         };
         match words.next() {
-            Some((at, _)) => Err(Error::new(at, Field::Command, FaultCode::Unreadable)),
+            Some((at, _)) => Err(FieldError::new(at, Field::Command, FieldErrorCode::Unreadable)),
             None => Ok(calendar),
         }
     }
@@ -70,9 +71,9 @@ impl<'a> Calendar<'a> {
         Some(Calendar { zone: Some("UTC"), time: None, ..calendar })
     }
 
-    fn of_words(weekdays: u64, date: Option<Word<'_>>, time: Option<Word<'_>>) -> Result<Self, Error> {
+    fn of_words(weekdays: u64, date: Option<Word<'_>>, time: Option<Word<'_>>) -> Result<Self, FieldError> {
         let (at, text) = date.unwrap_or((0, "*-*"));
-        let unreadable = Error::new(at, Field::DayOfMonth, FaultCode::Unreadable);
+        let unreadable = FieldError::new(at, Field::DayOfMonth, FieldErrorCode::Unreadable);
         let (year, month, day) = match split(text, at, &['-', '~']).collect::<Vec<_>>()[..] {
             [month, day] => ((at, "*"), month, day),
             [year, month, day] if !text[year.1.len()..].starts_with('~') => (year, month, day),
@@ -87,7 +88,7 @@ impl<'a> Calendar<'a> {
         let (hour, minute, second) = match split(text, at, &[':']).collect::<Vec<_>>()[..] {
             [hour, minute] => (hour, minute, (at, "0")),
             [hour, minute, second] => (hour, minute, second),
-            _ => return Err(Error::new(at, Field::Hour, FaultCode::Unreadable)),
+            _ => return Err(FieldError::new(at, Field::Hour, FieldErrorCode::Unreadable)),
         };
         let hours = Component::parse(Field::Hour, hour, false)?;
         let minutes = Component::parse(Field::Minute, minute, false)?;
@@ -154,14 +155,14 @@ pub(super) fn weekday(name: &str) -> Option<usize> {
 }
 
 /// Parses a list of weekdays and ranges into a set in which bit 0 is Sunday.
-fn weekdays(word: &str) -> Result<u64, Error> {
+fn weekdays(word: &str) -> Result<u64, FieldError> {
     let mut set = 0;
     for (at, item) in split(word.strip_suffix(',').unwrap_or(word), 0, &[',']) {
-        let error = |code| Error::new(at, Field::DayOfWeek, code);
+        let error = |code| FieldError::new(at, Field::DayOfWeek, code);
         let (first, last) = item.split_once("..").or_else(|| item.split_once('-')).unwrap_or((item, item));
-        let (first, last) = weekday(first).zip(weekday(last)).ok_or(error(FaultCode::Unreadable))?;
+        let (first, last) = weekday(first).zip(weekday(last)).ok_or(error(FieldErrorCode::Unreadable))?;
         if first > last {
-            return Err(error(FaultCode::Reversed));
+            return Err(error(FieldErrorCode::Reversed));
         }
         set = (first..=last).fold(set, |set, day| set | 1 << ((day + 1) % 7));
     }

@@ -1,29 +1,14 @@
 //! One numeric component of a calendar expression: `*`, or a list of `start[..end][/step]`.
 
 use super::calendar::Word;
-use crate::fault::{FaultCode, Field};
+use crate::field::Field;
+use crate::field_error::{FieldError, FieldErrorCode};
 
 /// Seconds may have a fraction, so they are counted in microseconds.
 pub(super) const MICROS: i32 = 1_000_000;
 
 /// The longest list that systemd parses.
 const MAX_ITEMS: usize = 241;
-
-/// Why systemd rejects an expression.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Error {
-    /// The byte offset in the expression.
-    pub(super) at: usize,
-    /// [`Field::Command`] for text after the time.
-    pub(super) field: Field,
-    pub(super) code: FaultCode,
-}
-
-impl Error {
-    pub(super) fn new(at: usize, field: Field, code: FaultCode) -> Self {
-        Error { at, field, code }
-    }
-}
 
 /// A list item. A single value has no `end` and a `step` of 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -57,8 +42,8 @@ fn unit(field: Field) -> i32 {
 }
 
 impl Component {
-    pub(super) fn parse(field: Field, (at, text): Word<'_>, is_from_end: bool) -> Result<Self, Error> {
-        let error = |code| Error::new(at, field, code);
+    pub(super) fn parse(field: Field, (at, text): Word<'_>, is_from_end: bool) -> Result<Self, FieldError> {
+        let error = |code| FieldError::new(at, field, code);
         let (min, max) = bounds(field);
         let max = (max + 1) * unit(field) - 1;
         let mut items = if text == "*" {
@@ -67,7 +52,7 @@ impl Component {
             text.split(',').map(|item| Item::parse(field, item)).collect::<Result<_, _>>().map_err(error)?
         };
         if items.len() > MAX_ITEMS {
-            return Err(error(FaultCode::TooLong));
+            return Err(error(FieldErrorCode::TooLong));
         }
         items.sort_unstable();
         items.dedup();
@@ -78,7 +63,7 @@ impl Component {
             // A step without an end must repeat at least once.
             let repeat = item.start.saturating_add(if is_from_end { -item.step } else { item.step });
             if ![item.start, item.end.unwrap_or(repeat)].iter().all(|value| (min..=limit).contains(value)) {
-                return Err(error(FaultCode::OutOfRange));
+                return Err(error(FieldErrorCode::OutOfRange));
             }
         }
         Ok(Component { items, min, max, is_from_end })
@@ -115,7 +100,7 @@ impl Component {
 }
 
 impl Item {
-    fn parse(field: Field, text: &str) -> Result<Self, FaultCode> {
+    fn parse(field: Field, text: &str) -> Result<Self, FieldErrorCode> {
         let value = |text| {
             number(field, text).map(|value| match (field, value) {
                 (Field::Year, 0..70) => value + 2000,
@@ -128,17 +113,17 @@ impl Item {
             None => (text, None),
         };
         if step == Some(0) {
-            return Err(FaultCode::OutOfRange);
+            return Err(FieldErrorCode::OutOfRange);
         }
         let Some((start, end)) = range.split_once("..") else {
             return Ok(Item { start: value(range)?, end: None, step: step.unwrap_or(0) });
         };
         let (start, end) = (value(start)?, value(end)?);
         if end < start {
-            return Err(FaultCode::Reversed);
+            return Err(FieldErrorCode::Reversed);
         }
         if field == Field::Second && step.is_none() && end - start < MICROS {
-            return Err(FaultCode::OutOfRange);
+            return Err(FieldErrorCode::OutOfRange);
         }
         // Only the last value that is reached has to be in range.
         let step = step.unwrap_or(unit(field));
@@ -148,14 +133,16 @@ impl Item {
 }
 
 /// Parses digits in the field's unit. A fraction of a second is rounded to microseconds.
-fn number(field: Field, text: &str) -> Result<i32, FaultCode> {
+fn number(field: Field, text: &str) -> Result<i32, FieldErrorCode> {
     let (whole, fraction) = text.split_once('.').filter(|_| field == Field::Second).unwrap_or((text, "0"));
     if [whole, fraction].iter().any(|part| part.is_empty() || !part.bytes().all(|byte| byte.is_ascii_digit()))
     {
-        return Err(FaultCode::Unreadable);
+        return Err(FieldErrorCode::Unreadable);
     }
     let digits = fraction.bytes().chain(std::iter::repeat(b'0')).take(7);
     let micros = (digits.fold(0, |sum, digit| sum * 10 + i32::from(digit - b'0')) + 5) / 10;
     let whole = whole.parse::<i32>().ok();
-    whole.and_then(|whole| whole.checked_mul(unit(field))?.checked_add(micros)).ok_or(FaultCode::OutOfRange)
+    whole
+        .and_then(|whole| whole.checked_mul(unit(field))?.checked_add(micros))
+        .ok_or(FieldErrorCode::OutOfRange)
 }

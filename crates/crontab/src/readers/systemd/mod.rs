@@ -13,7 +13,8 @@ pub(crate) use drop_in::UnitFiles;
 use super::Output;
 use crate::diagnostic::Diagnostic;
 use crate::entry::Entry;
-use crate::fault::{FaultCode, Field};
+use crate::field::Field;
+use crate::field_error::{FieldError, FieldErrorCode};
 use crate::job::{ConcurrencyPolicy, Policy};
 use calendar::Calendar;
 use suggestion::suggest;
@@ -46,8 +47,7 @@ fn schedule(offset: usize, expression: &str, mut entry: Entry, out: &mut Output)
         }
     };
     if calendar.times.is_none() {
-        let warning =
-            Diagnostic::warning("systemd_subsecond").with_fault(Field::Second, FaultCode::Extension);
+        let warning = Diagnostic::warning("systemd_subsecond").uncounted();
         return out.report(offset, warning.with("value", expression));
     }
     if let Some(zone) = calendar.ignored_zone {
@@ -63,13 +63,13 @@ fn schedule(offset: usize, expression: &str, mut entry: Entry, out: &mut Output)
     out.job(offset, calendar.zone, Entry { times: calendar.times, ..entry });
 }
 
-fn refusal(expression: &str, component::Error { field, code, .. }: component::Error) -> Diagnostic {
+fn refusal(expression: &str, FieldError { field, code, .. }: FieldError) -> Diagnostic {
     let diagnostic = match (field, code) {
-        (_, FaultCode::Reversed) => Diagnostic::error("systemd_reversed_range"),
-        (Field::DayOfMonth, FaultCode::OutOfRange) if expression.contains('~') => {
+        (_, FieldErrorCode::Reversed) => Diagnostic::error("systemd_reversed_range"),
+        (Field::DayOfMonth, FieldErrorCode::OutOfRange) if expression.contains('~') => {
             Diagnostic::error("systemd_last_days")
         }
-        (_, FaultCode::OutOfRange) => {
+        (_, FieldErrorCode::OutOfRange) => {
             let (min, max) = component::bounds(field);
             Diagnostic::error("systemd_out_of_range")
                 .with("field", field.id())
@@ -79,7 +79,7 @@ fn refusal(expression: &str, component::Error { field, code, .. }: component::Er
         _ if expression.contains("*/") => Diagnostic::error("systemd_star_step"),
         _ => Diagnostic::error("systemd_invalid_calendar"),
     };
-    let diagnostic = diagnostic.with("value", expression).with_fault(field, code);
+    let diagnostic = diagnostic.with("value", expression).uncounted();
     match suggest(expression) {
         Some(fix) => diagnostic.with("fix", fix),
         None => diagnostic,

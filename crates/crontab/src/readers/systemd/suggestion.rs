@@ -2,7 +2,7 @@
 
 use super::calendar::{Calendar, WEEKDAYS, weekday};
 use super::component::bounds;
-use crate::fault::Field;
+use crate::field::Field;
 use crate::times::Times;
 
 /// A valid expression for the schedule that `text` was meant to describe.

@@ -4,7 +4,6 @@ use super::span::{self, SECOND};
 use super::unit::{Setting, Unit};
 use crate::diagnostic::Diagnostic;
 use crate::entry::Entry;
-use crate::fault::{FaultCode, Field};
 use crate::job::{ConcurrencyPolicy, Policy};
 use crate::readers::{Output, is_placeholder};
 
@@ -75,11 +74,7 @@ fn target(unit: &Unit<'_>) -> Option<String> {
 fn trigger(setting: &Setting<'_>, entry: Entry, out: &mut Output) {
     let Setting { key, value, offset, .. } = setting;
     if is_template(value) {
-        out.report(
-            *offset,
-            about(setting, Diagnostic::warning("systemd_template"))
-                .with_fault(Field::Minute, FaultCode::Unreadable),
-        );
+        out.report(*offset, about(setting, Diagnostic::warning("systemd_template")).uncounted());
     } else if *key == "OnCalendar" {
         let expression = setting.is_continued.then(|| value.clone());
         super::schedule(*offset, value, Entry { expression, ..entry }, out);
