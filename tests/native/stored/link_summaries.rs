@@ -213,7 +213,7 @@ pub(super) fn drill_result(link: &str) -> Result<String, LinkFault> {
     let run = incident::Run::open(link)?;
     let minutes = run.console().elapsed();
     let Some((criteria, tally)) = run.result() else { return Ok(format!("open after {minutes} min")) };
-    let incident::Tally { recovered, duplicated, unwanted, lost, archived, held, .. } = tally;
+    let incident::Tally { recovered, duplicated, unwanted, lost, archived, held } = tally;
     Ok(format!(
         "passed {} after {minutes} min; recovered {recovered} duplicated {duplicated} unwanted {unwanted} \
          lost {lost} archived {archived} held {held}",

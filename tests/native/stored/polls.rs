@@ -1,9 +1,21 @@
 //! The stored links and answer codes of class polls count for the same predictions.
 
 use levels::answer_code;
-use levels::class::{Poll, PollPage, Question};
+use levels::class::{Poll, PollPage};
 use serde::Deserialize;
 use std::collections::BTreeMap;
+
+/// Asserts that the poll at `link` counts `code` as one answer with this prediction.
+fn assert_counts(link: &str, code: &str, prediction: &str, is_right: bool) {
+    let tally = open(link).result(code).tally;
+    let counted = tally.piles.iter().find(|pile| pile.names.len() == 1).expect(code);
+    assert_eq!(answer_code(counted.answer).expect(code), prediction, "{link}");
+    assert_eq!(counted.right, is_right, "{link}: {code}");
+}
+
+fn open(link: &str) -> Poll {
+    Poll::open(link, [0; 4]).expect(link)
+}
 
 #[test]
 fn version_1_answers_count_for_the_same_prediction() {
@@ -11,11 +23,8 @@ fn version_1_answers_count_for_the_same_prediction() {
     assert!(!rows.is_empty());
     for row in rows {
         let fields: Vec<_> = row.split('\t').collect();
-        let [link, prediction, pasted, is_right] = fields[..] else { panic!("{row}: expected four columns") };
-        let tally = link.strip_prefix("ask1.").and_then(Question::read).expect(row).tally(pasted);
-        let counted = tally.piles.iter().find(|pile| pile.names.len() == 1).expect(row);
-        assert_eq!(answer_code(counted.answer).expect(row), prediction, "{row}");
-        assert_eq!(counted.right, is_right == "yes", "{row}");
+        let [link, prediction, code, is_right] = fields[..] else { panic!("{row}: expected four columns") };
+        assert_counts(link, code, prediction, is_right == "yes");
     }
 }
 
@@ -34,15 +43,12 @@ fn each_version_2_link_counts_the_same_answers() {
     let PollSample { count, ask, reveal, answers } = serde_json::from_str(sample).unwrap();
     assert_eq!(answers.len(), 2);
     for (address, page) in [(count, PollPage::Count), (ask, PollPage::Ask), (reveal, PollPage::Reveal)] {
-        let poll = Poll::open(address.strip_prefix("class.html#").unwrap(), [0; 4]).expect(&address);
-        let view = poll.view();
-        assert_eq!((view.page, view.withholds), (page, true), "{address}");
-        assert_eq!(view.note, "The call timed out. ทำอย่างไรดี", "{address}");
+        let link = address.strip_prefix("class.html#").unwrap();
+        let view = open(link).view();
+        assert_eq!((view.page, view.withholds), (page, true), "{link}");
+        assert_eq!(view.note, "The call timed out. ทำอย่างไรดี", "{link}");
         for (prediction, code) in &answers {
-            let tally = poll.result(code).tally;
-            let counted = tally.piles.iter().find(|pile| pile.names.len() == 1).expect(code);
-            assert_eq!(answer_code(counted.answer).expect(code), *prediction, "{address}");
-            assert_eq!(counted.right, prediction == "HELD:unknown_effect", "{address}");
+            assert_counts(link, code, prediction, prediction == "HELD:unknown_effect");
         }
     }
 }
