@@ -406,9 +406,8 @@ fn reading() {
     };
     let export = format!(r#"{{"Messages":[{}]}}"#, (0..count).map(record).collect::<Vec<_>>().join(","));
     let ours = best_of(3, || {
-        let reading = intake::read(export.as_bytes(), None);
-        assert_eq!(reading.records.len(), count);
-        drop(black_box(reading));
+        let export = intake::Export::open(export.as_bytes(), None).expect("the export is JSON");
+        assert_eq!(export.messages().flatten().map(black_box).count(), count);
     });
     let peer = best_of(3, || {
         let parsed: serde_json::Value = serde_json::from_str(&export).expect("the export is JSON");
@@ -439,14 +438,14 @@ fn config_checker() {
     };
     let queues = sized(60, 3);
     let text: String = (0..queues).map(queue).collect();
-    let judge =
-        || settings::judge(text.as_bytes(), &settings::Answers::default(), settings::Bounds::default());
-    let report = judge().expect("the text is Terraform");
+    let inputs = [settings::Input::new("main.tf", text.as_bytes())];
+    let analyze = || settings::analyze(&inputs, &settings::Options::default());
+    let report = analyze().expect("the text is Terraform");
     // Each visibility timeout is too short for its function.
-    assert_eq!(report.hearings.iter().filter(|it| !it.findings.is_empty()).count(), queues as usize);
-    let findings: usize = report.hearings.iter().map(|it| it.findings.len()).sum();
-    let time = best_of(5, || drop(black_box(judge())));
-    println!("settings: {} lines and {findings} findings in {} ms", text.lines().count(), time.as_millis());
+    assert_eq!(report.queues.iter().filter(|it| !it.diagnostics.is_empty()).count(), queues as usize);
+    let findings: usize = report.queues.iter().map(|it| it.diagnostics.len()).sum();
+    let time = best_of(5, || drop(black_box(analyze())));
+    println!("config: {} lines and {findings} findings in {} ms", text.lines().count(), time.as_millis());
 }
 
 fn best_of(runs: u32, mut work: impl FnMut()) -> Duration {

@@ -97,7 +97,7 @@ fn no_case_has_the_name_of_another_exercise() {
     let folders = ["", "walls", "crash", "patterns", "flow", "schedule"];
     let mut taken: BTreeSet<String> =
         folders.into_iter().flat_map(all::<serde_json::Value>).map(|(name, _)| name).collect();
-    taken.extend(incident::Drill::ALL.iter().map(|drill| drill.name().to_owned()));
+    taken.extend(incident::DrillId::all().map(|drill| drill.name().to_owned()));
     for (name, _) in cases() {
         assert!(!name.starts_with("custom-") && taken.insert(name.clone()), "{name}");
     }

@@ -1,15 +1,15 @@
 //! Dead-letter triage, given a drill's exported files, allows exactly the operations that are eligible in the drill.
 
 use incident::{
-    Action, Complication, Console, Drill, ProviderAnswer, Run, Split, Status, Strategy, TriageExport,
-    TriageFileKind, Variant, v2,
+    Action, Claim, Complication, Console, DRILLS, FindingKind, GroupKey, Order, ProviderAnswer, Run, Split,
+    Status, Step, Strategy, TriageExport, TriageFileKind, VERSION_1_DRILLS, Variant,
 };
 use intake::{Analysis, Input, Join, Ledger, MessageGroup, Options, Reason, Terms, analyze};
 use std::collections::BTreeSet;
 
 /// The features of a variant that can change a decision: the drill, its complications, the kind of report, and a lookup outage.
 fn features(variant: Variant) -> BTreeSet<String> {
-    let run = Strategy::Reference.play(variant);
+    let run = Run::play(variant, Strategy::Reference);
     let (complications, provider) = (run.debrief().unwrap().complications, run.console().provider());
     let mut features: BTreeSet<String> = complications.iter().map(|it| format!("{it:?}")).collect();
     features.insert(format!("{:?}", variant.drill));
@@ -22,7 +22,7 @@ fn features(variant: Variant) -> BTreeSet<String> {
 
 /// A few variants that together cover every feature. Unoptimized triage is too slow to run on many.
 fn variants() -> Vec<Variant> {
-    let all = Drill::ALL.iter().flat_map(|&drill| (0..12).map(move |seed| Variant::new(drill, seed)));
+    let all = VERSION_1_DRILLS.iter().flat_map(|&drill| (0..12).map(move |seed| Variant::new(drill, seed)));
     let candidates: Vec<_> = all.map(|variant| (variant, features(variant))).collect();
     let (mut chosen, mut seen) = (Vec::new(), BTreeSet::new());
     while let Some((variant, features)) = candidates
@@ -33,7 +33,7 @@ fn variants() -> Vec<Variant> {
         chosen.push(*variant);
         seen.extend(features.iter().cloned());
     }
-    assert_eq!(seen.len(), 9 + Drill::ALL.len() + 2 + 2, "{seen:?}");
+    assert_eq!(seen.len(), 9 + VERSION_1_DRILLS.len() + 2 + 2, "{seen:?}");
     chosen
 }
 
@@ -91,7 +91,7 @@ fn triage(export: &TriageExport, is_fixed: bool) -> Analysis<'_> {
             TriageFileKind::Evidence => options.joins.push(Join::parse(input).unwrap()),
             TriageFileKind::Ledger => options.ledger = Some(Ledger::parse(input).unwrap()),
             TriageFileKind::Terms => options.terms = Terms::parse(input).unwrap(),
-            _ => inputs.push(input),
+            TriageFileKind::Export => inputs.push(input),
         }
     }
     assert_eq!(options.terms.get("now"), Some(&*export.now));
@@ -143,16 +143,16 @@ fn for_each_variant<T: Send>(check: fn(Variant) -> T) -> Vec<T> {
 fn triage_allows_exactly_the_eligible_operations_before_each_redrive_of_the_reference() {
     let holds = for_each_variant(|variant| {
         let (mut run, mut holds) = (Run::new(variant), Vec::new());
-        for action in Strategy::Reference.play(variant).actions() {
+        for step in Run::play(variant, Strategy::Reference).history() {
             // Before a fix, nothing is eligible.
-            if matches!(action, Action::Redrive { .. } | Action::DeployFix) {
+            if matches!(step, Step::Redrive { .. } | Step::DeployFix) {
                 let (export, expected) = (run.export(), eligible(run.console()));
                 let analysis = triage(&export, is_fixed(run.console()));
                 assert_eq!(allowed(&analysis), expected, "{variant} at {}", export.now);
-                assert_eq!(expected.is_empty(), *action == Action::DeployFix, "{variant} at {}", export.now);
+                assert_eq!(expected.is_empty(), *step == Step::DeployFix, "{variant} at {}", export.now);
                 holds.extend(analysis.rows().iter().filter_map(|row| Some(row.stopped()?.1)));
             }
-            run.act(action.clone()).unwrap();
+            run.step(step.clone()).unwrap();
         }
         holds
     })
@@ -172,7 +172,7 @@ fn triage_allows_exactly_the_eligible_operations_before_each_redrive_of_the_refe
 #[test]
 fn the_debriefs_export_has_the_evidence_that_the_learner_skipped() {
     for_each_variant(|variant| {
-        let run = Strategy::RedriveEverything.play(variant);
+        let run = Run::play(variant, Strategy::RedriveEverything);
         let names: Vec<String> = run.export().files.into_iter().map(|file| file.name).collect();
         for source in ["log.csv", "provider.csv", "lookups.csv", "database.csv"] {
             assert!(!names.iter().any(|name| name == source), "{variant}: {source} was never obtained");
@@ -183,7 +183,7 @@ fn the_debriefs_export_has_the_evidence_that_the_learner_skipped() {
         assert_eq!(analysis.notices(), [], "{variant}");
         let outstanding: u32 = run.debrief().unwrap().truth.iter().map(|truth| truth.outstanding).sum();
         let allowed = u32::try_from(allowed(&analysis).len()).unwrap();
-        if Strategy::Reference.play(variant).console().provider().has_lookup_failed {
+        if Run::play(variant, Strategy::Reference).console().provider().has_lookup_failed {
             assert!((1..outstanding).contains(&allowed), "{variant}");
         } else {
             assert_eq!(allowed, outstanding, "{variant}");
@@ -192,48 +192,46 @@ fn the_debriefs_export_has_the_evidence_that_the_learner_skipped() {
 }
 
 /// A few variants of version 2 that together cover every drill and complication.
-fn version_2_variants() -> Vec<v2::Variant> {
+fn version_2_variants() -> Vec<Variant> {
     let (mut chosen, mut seen) = (Vec::new(), BTreeSet::new());
-    for variant in v2::DRILLS.iter().flat_map(|&drill| (0..12).map(move |seed| v2::Variant::new(drill, seed)))
-    {
+    for variant in DRILLS.iter().flat_map(|&drill| (0..12).map(move |seed| Variant::new(drill, seed))) {
         let known = seen.len();
-        let debrief = v2::Run::play(variant, Strategy::HoldEverything).debrief().unwrap();
+        let debrief = Run::play(variant, Strategy::HoldEverything).debrief().unwrap();
         seen.extend(debrief.complications.iter().map(|it| *it as usize));
         chosen.extend((variant.seed == 0 || seen.len() > known).then_some(variant));
     }
-    assert_eq!(seen.len(), v2::Complication::PartialRuns as usize + 1, "{seen:?}");
+    assert_eq!(seen.len(), Complication::PartialRuns as usize + 1, "{seen:?}");
     chosen
 }
 
 #[test]
 fn triage_of_version_2_allows_no_operation_that_a_brokers_redrive_would_harm() {
     for variant in version_2_variants() {
-        let mut run = v2::Run::new(variant);
-        for action in [v2::Action::ReadLogs, v2::Action::ReadDatabase, v2::Action::RequestReport] {
+        let mut run = Run::new(variant);
+        for action in [Action::ReadLogs, Action::ReadDatabase, Action::RequestReport] {
             run.act(action).unwrap();
         }
         if run.console().can_deploy_fix() {
-            run.act(v2::Action::DeployFix).unwrap();
+            run.act(Action::DeployFix).unwrap();
         }
         // The first export lacks the provider lookups.
         let exports = [run.export(), run.export_for_review()];
         // Redrive everything without checks, as a broker would. This restarts agent runs instead of resuming them.
-        let (groups, rate) = (vec![incident::GroupKey::ALL], run.console().brief().default_rate);
-        let (claim, order) = (v2::Claim::None, incident::Order::Oldest);
-        run.act(v2::Action::Redrive { groups, claim, is_resumed: false, count: u32::MAX, rate, order })
-            .unwrap();
+        let (groups, rate) = (vec![GroupKey::ALL], run.console().brief().default_rate);
+        let (claim, order) = (Claim::None, Order::Oldest);
+        run.act(Action::Redrive { groups, claim, is_resumed: false, count: u32::MAX, rate, order }).unwrap();
         while run.console().progress().unwrap().is_running {
-            run.act(v2::Action::Tick).unwrap();
+            run.act(Action::Tick).unwrap();
         }
         // The last decision may already have closed the incident.
-        let _ = run.act(v2::Action::Close);
+        let _ = run.act(Action::Close);
         let findings = run.debrief().unwrap().findings;
-        let operations = |least_serious: v2::FindingKind| -> BTreeSet<&str> {
+        let operations = |least_serious: FindingKind| -> BTreeSet<&str> {
             let cases = findings.iter().filter(|it| it.kind <= least_serious).flat_map(|it| &it.cases);
             cases.flat_map(|case| &case.operation_ids).map(String::as_str).collect()
         };
         // Without the lookups, a lucky guess is unsafe too.
-        let forbidden = [v2::FindingKind::UnsupportedRedrive, v2::FindingKind::Lost].map(operations);
+        let forbidden = [FindingKind::UnsupportedRedrive, FindingKind::Lost].map(operations);
         let mut total = 0;
         for (export, forbidden) in exports.iter().zip(forbidden) {
             let analysis = triage(export, true);

@@ -26,7 +26,7 @@ pub fn matrices() -> [Matrix; 6] {
         Matrix { file: "timers.txt", found: timers(), pinned: include_str!("../vectors/timers.txt") },
         Matrix { file: "workflow.txt", found: workflow(), pinned: include_str!("../vectors/workflow.txt") },
         Matrix { file: "incident.txt", found: incidents(INCIDENTS), pinned: INCIDENTS },
-        Matrix { file: "incident-v2.txt", found: incidents_v2(INCIDENTS_V2), pinned: INCIDENTS_V2 },
+        Matrix { file: "incident-v2.txt", found: incidents(INCIDENTS_V2), pinned: INCIDENTS_V2 },
     ]
 }
 
@@ -149,40 +149,9 @@ fn workflow() -> String {
     text
 }
 
-/// Each pinned link of the incident drill, with its result and a digest of the screen after every action.
+/// Each pinned link of the incident drill, with its result and a digest of the screen after every step.
 fn incidents(pinned: &str) -> String {
-    let mut text = String::new();
-    for link in pinned.lines().filter(|line| !line.starts_with(' ')) {
-        let whole = incident::Run::open(link).expect(link);
-        let (mut run, mut shown) = (incident::Run::new(whole.variant()), String::new());
-        for action in whole.actions() {
-            run.act(action.clone()).unwrap();
-            let screen = run.screen(&incident::Query::default());
-            let places: Vec<_> = screen.dots.iter().map(|dot| (dot.id, dot.place as u8)).collect();
-            let open = screen.selection.map(|open| (open.message.message_id, open.message.body, open.log));
-            shown += &serde_json::to_string(&(screen.clock, places, open)).unwrap();
-        }
-        let debrief = whole.debrief().unwrap();
-        for finding in &debrief.findings {
-            let entry = (finding.kind, finding.basis, &finding.time, &finding.operation_ids);
-            shown += &serde_json::to_string(&entry).unwrap();
-        }
-        let (result, minutes) =
-            (if debrief.is_passed { "passed" } else { "failed" }, whole.console().elapsed());
-        let tally = serde_json::to_string(&debrief.tally).unwrap();
-        writeln!(
-            text,
-            "{link}\n  {result} after {minutes} minutes: {tally}\n  {}",
-            canonical::BodyHash::of(&shown)
-        )
-        .unwrap();
-    }
-    text
-}
-
-/// Each pinned link of version 2, with its result and a digest of the screen after every step.
-fn incidents_v2(pinned: &str) -> String {
-    use incident::v2::Run;
+    use incident::Run;
     let mut text = String::new();
     for link in pinned.lines().filter(|line| !line.starts_with(' ')) {
         let (steps, variant) = link.split_once("...").expect(link);

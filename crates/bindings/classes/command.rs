@@ -6,7 +6,7 @@
     reason = "times and offsets are integers below 2^53"
 )]
 
-use dlq_lab::command::internal::execute;
+use dlq_lab::command::execute_with_commit;
 use dlq_lab::host::{FileKind, Host, Process, ProcessEvent, Stream};
 use js_sys::Uint8Array;
 use std::io::{self, ErrorKind};
@@ -83,7 +83,7 @@ extern "C" {
 #[wasm_bindgen]
 #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen passes an array of strings by value")]
 pub fn command(args: Vec<String>, host: NodeHost, commit: &str) -> u8 {
-    execute(&args, &HostAdapter(host), commit)
+    execute_with_commit(&args, &HostAdapter(host), commit)
 }
 
 impl From<SystemError> for io::Error {

@@ -135,7 +135,7 @@ impl TriageAnalyzer {
         let detail = self.0.message(index).ok_or_else(no_such_message)?;
         let gates = detail.verdict.gates.iter().map(|result| {
             let reason = result.reason.id();
-            let explanation = report::triage::internal::why(&self.0.rows()[index], result.reason, language);
+            let explanation = report::triage::why(&self.0.rows()[index], result.reason, language);
             TriageGate { gate: result.gate, passes: result.passes, reason, explanation }
         });
         to_js(&gates.collect::<Vec<_>>())

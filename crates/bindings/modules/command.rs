@@ -2,8 +2,6 @@
 
 #[path = "../classes/tool.rs"]
 pub mod tool;
-#[path = "../classes/bench.rs"]
-pub mod bench;
 #[path = "../classes/command.rs"]
 pub mod command;
 #[path = "../classes/triage.rs"]

@@ -15,27 +15,9 @@ const FILES: &[(&str, &str)] = &[
     ("report::config::", "settings"),
     ("types::config::", "settings"),
     ("flow::", "flow"),
-    ("incident::advice::", "drill"),
-    ("incident::basis::", "drill"),
-    ("incident::causes::", "drill"),
-    ("incident::channel::", "drill"),
-    ("incident::debrief::", "drill"),
-    ("incident::decision::", "drill"),
-    ("incident::design::", "drill"),
-    ("incident::failures::", "drill"),
-    ("incident::finding::", "drill"),
-    ("incident::mistake::", "drill"),
-    ("incident::report_gap::", "drill"),
-    ("incident::screen::", "drill"),
-    ("incident::second_chance::", "drill"),
-    ("incident::shortfall::", "drill"),
-    ("incident::timeline::", "drill"),
-    ("incident::variant::", "drill"),
-    ("bindings::drill::", "drill"),
+    ("bindings::drill::", "incident"),
     ("incident::", "incident"),
-    ("bindings::drill_view::", "incident"),
     ("intake::", "intake"),
-    ("types::bench::", "intake"),
     ("types::triage::", "intake"),
     ("types::triage_page::", "intake"),
     ("bindings::named_levels::", "levels"),
@@ -79,12 +61,7 @@ struct File {
     imports: BTreeMap<&'static str, BTreeSet<String>>,
     /// Arrays that the page iterates over: each array's name, and the string union type whose members it lists.
     lists: BTreeMap<&'static str, &'static str>,
-    /// Label objects by name, each with the string union type whose members it labels.
-    labels: BTreeMap<&'static str, (&'static str, Labels)>,
 }
-
-/// Pairs of a union member and its label.
-type Labels = Vec<(&'static str, &'static str)>;
 
 struct Declared {
     /// The Rust type's path, used to detect two types with the same name in one file.
@@ -144,17 +121,6 @@ impl Declarations {
         imports.entry(from).or_default().extend(names.map(str::to_owned));
     }
 
-    /// Exports an object with a label for each member of the string union `of`. Labels are untranslated, such as product names.
-    pub(crate) fn labels(
-        &mut self,
-        file: &'static str,
-        name: &'static str,
-        of: &'static str,
-        labels: Labels,
-    ) {
-        self.files.entry(file).or_default().labels.insert(name, (of, labels));
-    }
-
     fn declare(&mut self, file: &'static str, name: &str, declared: Declared) {
         let types = &mut self.files.entry(file).or_default().types;
         if let Some(other) = types.get(name) {
@@ -182,10 +148,6 @@ impl File {
             if !names.is_empty() {
                 text.extend(["import type { ", &names.join(", "), " } from './", from, ".ts';\n"]);
             }
-        }
-        for (name, (of, labels)) in &self.labels {
-            text.push('\n');
-            text.push_str(&layout::labels(name, of, labels));
         }
         for (name, Declared { documentation, text: declaration, .. }) in &self.types {
             text.push('\n');

@@ -21,12 +21,6 @@ pub(crate) fn list(documentation: &str, list: &str, name: &str, text: &str) -> S
     )
 }
 
-/// Formats an object with a label for each member of a string union.
-pub(crate) fn labels(name: &str, of: &str, labels: &[(&str, &str)]) -> String {
-    let lines: Vec<String> = labels.iter().map(|(code, label)| format!("  {code}: '{label}',\n")).collect();
-    format!("export const {name}: {{ [name in {of}]: string }} = {{\n{}}};\n", lines.concat())
-}
-
 /// Formats a type that starts at `column` on a line with this indentation.
 fn format_type(text: &str, indentation: usize, column: usize) -> String {
     let text = text.trim();

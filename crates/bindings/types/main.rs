@@ -4,8 +4,6 @@
 pub mod regexp;
 #[path = "../classes/tool.rs"]
 pub mod tool;
-#[path = "../classes/bench.rs"]
-mod bench;
 #[path = "../classes/crontab.rs"]
 pub mod cron;
 mod declarations;
@@ -40,7 +38,6 @@ fn code(to: &mut Declarations) {
     to.add::<codecheck::lifecycle::Report>();
     to.add::<codecheck::handler::HandlerReport>();
     to.add::<codecheck::handler::HandlerProgress>();
-    to.add::<codecheck::internal::SqlAdvice>();
 }
 
 fn incident(to: &mut Declarations) {
@@ -48,11 +45,10 @@ fn incident(to: &mut Declarations) {
     to.add::<incident::Action>();
     to.add::<incident::Query>();
     to.add::<incident::TriageExport>();
-    to.list("incident", "drills", "Drill");
-    to.add::<bindings::drill::DrillView>();
-    to.add::<incident::v2::Action>();
-    to.names("drill", "CourseDrill", incident::v2::DRILLS.iter().map(|drill| drill.name()));
-    to.list("drill", "drills", "CourseDrill");
+    to.names("incident", "CourseDrill", incident::DRILLS.iter().map(|drill| drill.name()));
+    to.list("incident", "drills", "CourseDrill");
+    to.names("incident", "Version1Drill", incident::VERSION_1_DRILLS.iter().map(|drill| drill.name()));
+    to.list("incident", "version1Drills", "Version1Drill");
 }
 
 fn patterns(to: &mut Declarations) {
@@ -104,7 +100,6 @@ fn periodic(to: &mut Declarations) {
     to.names("periodic", "Choice", choices.flatten().copied());
     to.add::<periodic::Catalogue>();
     to.add::<periodic::PeriodicView>();
-    to.add::<periodic::Timings>();
     to.add::<periodic::SettingFault>();
     to.add::<periodic::Refusal>();
     to.list("periodic", "scenes", "Scene");
@@ -112,21 +107,17 @@ fn periodic(to: &mut Declarations) {
 }
 
 fn settings(to: &mut Declarations) {
-    to.add::<settings::Report>();
-    to.add::<settings::Refusal>();
     to.add::<settings::Analysis>();
     to.add::<settings::Options>();
     to.add::<config::ConfigScreen<'static>>();
 }
 
 fn crontab(to: &mut Declarations) {
-    to.add::<crontab::CrontabView>();
     to.add::<crontab::Analysis>();
     to.add::<crontab::Options>();
     to.add::<cron::CronMessages>();
     to.add::<cron::Failure<'static>>();
     to.add::<cron::Preview>();
-    to.add::<crontab::Refusal>();
 }
 
 fn delivery(to: &mut Declarations) {
@@ -142,7 +133,6 @@ fn delivery(to: &mut Declarations) {
     to.add::<delivery::ProspectView>();
     to.add::<delivery::Cell>();
     to.add::<delivery::RunView>();
-    to.add::<delivery::internal::TraceEntry>();
     to.list("delivery", "steps", "Step");
 }
 
@@ -173,36 +163,23 @@ fn flow(to: &mut Declarations) {
 }
 
 fn intake(to: &mut Declarations) {
-    to.add::<bench::Summary>();
-    to.add::<bench::Terms>();
-    to.add::<bench::Sorted>();
-    to.add::<intake::Inquiry>();
-    to.add::<bench::Sending>();
     to.add::<triage::TriageResult<'static>>();
     to.add::<triage::TriageGate>();
     to.add::<triage_page::screen::TriageScreen>();
     to.add::<triage_page::screen::GroupFilter>();
     to.add::<triage_page::setup::TermEdit>();
-    to.add::<intake::Record>();
-    to.add::<intake::Decision>();
     to.add::<report::Format>();
     to.add::<report::Options>();
-    let mut systems: Vec<_> = intake::Format::ALL.iter().map(|(_, code, name)| (*code, *name)).collect();
-    // Sort by name, so that a system is easy to find in the long list.
-    systems.sort_by_key(|(_, name)| name.to_lowercase());
-    to.labels("intake", "systems", "Format", systems);
 }
 
 fn lifecycle(to: &mut Declarations) {
     to.add::<lifecycle::StepView>();
-    to.add::<lifecycle::ActedView>();
     to.add::<lifecycle::operator::LabScreen>();
     to.add::<lifecycle::MomentView>();
     to.add::<lifecycle::CompareView>();
     to.add::<lifecycle::ProspectView>();
     to.add::<lifecycle::NoteView>();
     to.add::<lifecycle::ReportView>();
-    to.add::<lifecycle::StoryView>();
     to.add::<lifecycle::ProgressView>();
     to.add::<lifecycle::Variant>();
     to.add::<lifecycle::walls::WallsScreen>();
@@ -223,9 +200,9 @@ fn levels(to: &mut Declarations) {
     to.add::<levels::Level>();
     to.add::<levels::NoteForm>();
     to.add::<levels::Row>();
-    to.add::<levels::internal::ExpiryCheck>();
-    to.add::<levels::internal::LateRedrive>();
-    to.add::<levels::internal::NoteReview>();
+    to.add::<levels::scenes::ExpiryCheck>();
+    to.add::<levels::scenes::LateRedrive>();
+    to.add::<levels::scenes::NoteReview>();
     to.add::<levels::class::PollResult>();
     to.add::<levels::class::PollView>();
     to.add::<levels::crash::Grade>();

@@ -8,8 +8,8 @@ use crate::evidence::id_column;
 use crate::evidence::options::Settings;
 use crate::sort::SortByIndex as _;
 use crate::{
-    Batch, Export, ExportSummary, Flaw, Inquiry, LedgerMatches, Message, Options, Place, Policy, ReadError,
-    Row, Terms, Verdict,
+    Export, ExportSummary, Flaw, Inquiry, LedgerMatches, Message, Options, Place, Policy, ReadError, Row,
+    Terms, Verdict,
 };
 use scanner::Input;
 use std::cmp::Reverse;
@@ -178,12 +178,6 @@ impl<'a> Analysis<'a> {
     pub fn has_holds(&self) -> bool {
         !self.unreadable().is_empty()
             || self.rows()[self.selection()].iter().any(|row| row.stopped().is_some())
-    }
-
-    /// All messages, grouped by their status and by the gate and reason that hold them.
-    pub fn batch(&self) -> Batch {
-        let inquiries: Vec<Inquiry> = self.rows().iter().map(Row::inquiry).collect();
-        Batch::new(&inquiries, self.rows().iter().filter_map(Row::schema))
     }
 
     /// The candidate paths of the operation ID with their counts, the most common first.

@@ -7,8 +7,6 @@
 //! A *term* is a named option, such as `ttl`. A *statement* is a fact that the user asserts, such as "the cause is fixed". A message
 //! that does not pass every gate is *held* in the DLQ.
 //!
-//! [`read()`], [`decide()`] and the other functions on [`Record`] keep the API of earlier releases working.
-//!
 //! # Decisions
 //!
 //! - **Missing values stay missing.** Attempts are not redrives, and unknown is not zero. An unknown fact passes no gate.
@@ -23,6 +21,7 @@
 
 #![forbid(unsafe_code)]
 
+mod string_enum;
 mod read;
 mod error;
 mod evidence;
@@ -30,24 +29,21 @@ mod decide;
 mod analyze;
 mod sort;
 mod summary;
-mod crowd;
-mod compat;
 
 pub use analyze::{Analysis, Detail, Source, Unreadable, analyze, analyze_with_progress};
-pub use compat::*;
-pub use crowd::crowd;
 pub use decide::cause::Cause;
 pub use decide::deadlines::Deletion;
+pub use decide::field_role::FieldRole;
 pub use decide::grounds::{Basis, Word};
-#[doc(hidden)]
+pub use decide::labels::Labels;
+pub use decide::likeness::Likeness;
+pub use decide::phrasing::Phrasing;
 pub use decide::publishes::EqualPayloads;
 pub use decide::question::{Inquiry, Light, Question, Standing};
-pub use decide::reason::{Reason, Why};
+pub use decide::reason::Reason;
 pub use decide::resend::{Caveat, Console, NoCommand, Resend};
 pub use decide::route::{Broker, Route};
 pub use decide::row::Row;
-pub use decide::siblings::{BatchContext as Beside, Sibling};
-#[doc(hidden)]
 pub use decide::suggestion::is_named_as_key;
 pub use decide::verdict::{GateResult, Verdict};
 pub use error::Error;
@@ -56,15 +52,15 @@ pub use evidence::ledger::{BadLine, Entry, Ledger, LedgerMatches};
 pub use evidence::options::Options;
 pub use evidence::policy::{Hazard, Obstacle, Policy, Said, Statement};
 pub use evidence::rule::{Effect, Rule, Selector};
-pub use evidence::terms::Terms;
+pub use evidence::spelling::Spellings;
+pub use evidence::terms::{HOLD_COPIES, NOT_COPIES, ONE_PER_PAYLOAD, Terms};
 pub use read::attempts::{Count, Meaning};
-pub use read::body::{Algorithm, BodyEncoding, Digest, DigestVerdict, Layer, Loss};
+pub use read::body::{Algorithm, Body, BodyEncoding, Digest, DigestVerdict, Layer, Loss};
 pub use read::export::{Export, ExportSummary, Messages};
 pub use read::failure::{Failure, Teller};
-pub use read::format::{Nature, System, VariantId};
+pub use read::format::{Nature, System, Variant};
 pub use read::found::{Found, FoundIn};
-pub use read::message;
-pub use read::message::{Absence, Clocks, Message, Place};
+pub use read::message::{Absence, Clocks, Content, Message, Place};
 pub use read::operation::{Candidate, Doubt};
 pub use read::origin::{Origin, Part};
 pub use read::read_error::{ReadError, ReadErrorCode};
@@ -75,31 +71,10 @@ pub use read::schema::Schema;
 pub use read::time::{Time, Trap, Unit, read_time};
 pub use read::warning::{MessageWarning, WarningCode};
 pub use scanner::Input;
-pub use summary::batch::{Batch, Group};
-#[doc(hidden)]
-pub use summary::differences::{Comparison, CountedValue, Differences, DifferingField, Subgroup};
-pub use summary::excerpt::{Passage, Piece};
+pub use summary::copies::BlockingCopies;
+pub use summary::differences::{CountedValue, Differences, DifferingField, Subgroup};
 pub use summary::grouping::GroupValue;
 pub use summary::held::{BlockedGroup, FirstDeletion};
 pub use summary::overview::{MessageGroup, Notice, OpenQuestion, Outcome, Overview};
+pub use summary::set_differences::{SetDifferences, SetField};
 pub use summary::tool_call::{CallOutcome, ToolCall};
-
-/// For the CLI and the reports. It is not released.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::decide::field_role::FieldRole;
-    pub use crate::decide::labels::Labels;
-    pub use crate::decide::likeness::Likeness;
-    pub use crate::decide::phrasing::Phrasing;
-    pub use crate::decide::possible_copy::may_be_copy;
-    pub use crate::evidence::spelling::{Spellings, has_misspelling, spellings};
-    pub use crate::evidence::terms::{HOLD_COPIES, NOT_COPIES, ONE_PER_PAYLOAD};
-    pub use crate::summary::copies::{
-        BlockingCopies, attributes, blocking_copies, checks_copies, has_per_publish_id, held_sets,
-    };
-    pub use crate::summary::set_differences::{SetField, differences};
-}
-
-/// The deprecated name of [`RedriveSign`]: an indication of an earlier redrive.
-#[deprecated(note = "it is `RedriveSign`: evidence is what gates judge")]
-pub type Evidence = RedriveSign;

@@ -62,14 +62,12 @@ impl Options {
     }
 
     /// Like [`Options::display`], and also hides any value of a field that is named like a secret.
-    #[doc(hidden)]
     pub fn display_field(&self, path: &str, value: &str) -> String {
         let label = secret_label(path, self.language).filter(|_| self.redact);
         label.map_or_else(|| self.display(value), str::to_owned)
     }
 
     /// Shows the masked `pattern` of a field's values, or else `example` if that has something to redact, which a mask could disguise.
-    #[doc(hidden)]
     pub fn display_kind(&self, path: &str, pattern: Option<&str>, example: &str) -> String {
         let is_plain = || !self.redact || redact(example, self.language) == example;
         self.display_field(path, pattern.filter(|_| is_plain()).unwrap_or(example))

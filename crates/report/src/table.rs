@@ -5,7 +5,6 @@ use unicode_width::UnicodeWidthStr as _;
 
 /// A terminal style, for [`Options::paint`](crate::Options::paint).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Color {
     /// Headings.
     Bold = 1,

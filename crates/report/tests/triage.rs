@@ -3,9 +3,7 @@
 #![cfg(feature = "triage")]
 #![expect(clippy::disallowed_methods, reason = "it reads the sample exports")]
 
-use intake::{
-    Analysis, Decision, Input, Ledger, Options, ReadErrorCode, Reason, Terms, WarningCode, Why, analyze,
-};
+use intake::{Analysis, Input, Ledger, Options, ReadErrorCode, Reason, Terms, WarningCode, analyze};
 use report::{Format, Language, triage};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -67,11 +65,7 @@ fn each_row_agrees_with_its_reread_message() {
             let stopped = detail.verdict.gates.iter().find(|it| Some(it.gate) == detail.verdict.stopped);
             assert_eq!(row.stopped(), stopped.map(|it| (it.gate, it.reason)), "{path:?}");
             assert_eq!(row.operation(), detail.verdict.operation.as_deref(), "{path:?}");
-            assert_eq!(
-                row.sha256(),
-                detail.message.body().and_then(intake::message::Body::digest),
-                "{path:?}"
-            );
+            assert_eq!(row.sha256(), detail.message.body().and_then(intake::Body::digest), "{path:?}");
         }
         let note = render(&analysis, Format::Markdown, report::Options::default());
         let headings = note.lines().filter(|line| line.starts_with("### "));
@@ -118,13 +112,12 @@ fn a_tool_call_that_succeeded_in_another_file_is_held() {
 }
 
 #[test]
-fn a_later_reason_maps_to_a_released_one() {
+fn an_unreadable_ledger_holds_the_message() {
     let mut options = options();
     let mut analysis = analyze(&inputs(&[SQS]), &options).unwrap().into_owned();
     options.ledger = Some(Ledger::read("nonsense").0);
     analysis.update(&options).unwrap();
     assert_eq!(reasons(&analysis), [Some(Reason::LedgerUnreadable)]);
-    assert_eq!(Decision::from(analysis.message(0).unwrap().verdict).gates[7].why, Why::RedrivesUnknown);
 }
 
 #[test]

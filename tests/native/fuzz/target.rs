@@ -14,7 +14,7 @@ pub(crate) enum Target {
     TriageNew,
     Cron,
     /// All config samples, or those of one format.
-    Config(Option<settings::Format>),
+    Config(Option<&'static str>),
     /// Source code in every supported language, together with the files that it imports or that import it.
     Source,
 }
@@ -25,15 +25,15 @@ pub(crate) const TARGETS: &[(&str, Target)] = &[
     ("crontabs", Target::Cron),
     ("config", Target::Config(None)),
     ("source", Target::Source),
-    ("terraform", Target::Config(Some(settings::Format::Terraform))),
-    ("cloudformation", Target::Config(Some(settings::Format::Cloudformation))),
-    ("attributes", Target::Config(Some(settings::Format::Attributes))),
-    ("rabbitmq", Target::Config(Some(settings::Format::Rabbitmq))),
-    ("celery", Target::Config(Some(settings::Format::Celery))),
-    ("kafka-connect", Target::Config(Some(settings::Format::KafkaConnect))),
-    ("spring-kafka", Target::Config(Some(settings::Format::SpringKafka))),
-    ("bullmq", Target::Config(Some(settings::Format::Bullmq))),
-    ("sidekiq", Target::Config(Some(settings::Format::Sidekiq))),
+    ("terraform", Target::Config(Some("terraform"))),
+    ("cloudformation", Target::Config(Some("cloudformation"))),
+    ("attributes", Target::Config(Some("attributes"))),
+    ("rabbitmq", Target::Config(Some("rabbitmq"))),
+    ("celery", Target::Config(Some("celery"))),
+    ("kafka-connect", Target::Config(Some("kafka-connect"))),
+    ("spring-kafka", Target::Config(Some("spring-kafka"))),
+    ("bullmq", Target::Config(Some("bullmq"))),
+    ("sidekiq", Target::Config(Some("sidekiq"))),
 ];
 
 /// 2026-03-14T12:00:00Z.
@@ -68,8 +68,8 @@ impl Target {
                         || NEW_EXPORTS.iter().any(|part| name.contains(part)))
             }
             Target::Config(Some(format)) => {
-                settings::judge(&sample.bytes, &settings::Answers::default(), settings::Bounds::default())
-                    .is_ok_and(|it| it.format == format)
+                let analysis = settings::analyze(&[sample.input()], &settings::Options::default());
+                analysis.is_ok_and(|it| it.queues.iter().any(|queue| queue.system == format))
             }
             Target::Source => {
                 [".py", ".js", ".ts", ".rb", ".java", ".kt"].iter().any(|it| name.ends_with(it))

@@ -1,6 +1,6 @@
 //! The fields that differ within each group, cached because comparing a group parses all of its messages again.
 
-use intake::{Analysis, Comparison};
+use intake::{Analysis, Differences};
 use report::Options;
 
 /// Above this many messages, only the expanded group is compared.
@@ -17,7 +17,7 @@ pub(super) struct DifferenceCache {
     /// Whether a body encoding was stated, so that a change to the terms may change how bodies are read.
     has_encoding: bool,
     /// Each group's row indexes, and their differences.
-    groups: Vec<(Vec<usize>, Comparison)>,
+    groups: Vec<(Vec<usize>, Differences)>,
 }
 
 impl DifferenceCache {
@@ -54,7 +54,7 @@ impl DifferenceCache {
                 Some(index) => previous.swap_remove(index).1,
                 None => analysis.compare(&members),
             };
-            let lines = report::triage::describe_comparison(analysis, &differences, &options);
+            let lines = report::triage::describe_differences(analysis, &differences, &options);
             self.groups.push((members, differences));
             lines
         };

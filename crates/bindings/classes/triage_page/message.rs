@@ -67,13 +67,13 @@ impl MessageView {
             GateView {
                 gate: result.gate,
                 passes: result.passes,
-                reason: report::triage::internal::why(row, result.reason, language).to_owned(),
+                reason: report::triage::why(row, result.reason, language).to_owned(),
                 source: author.or(result.path).map(|source| options.display(&source)),
             }
         });
         let failure = &message.failure;
         let error = [&failure.class, &failure.condition, &failure.message].into_iter().flatten();
-        let decoded = message.body().and_then(intake::message::Body::as_base64);
+        let decoded = message.body().and_then(intake::Body::as_base64);
         Some(MessageView {
             index,
             number: message.place.number,

@@ -6,7 +6,7 @@ use super::message::MessageView;
 use super::{id, sentence};
 use intake::{Analysis, Cause, Overview, Row, Selector, ToolCall};
 use report::Options;
-use report::triage::internal::{cause_label, shared_reason};
+use report::triage::{cause_label, shared_reason};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -160,7 +160,7 @@ impl TriageScreen {
             label: options.display(&report::triage::describe_selector(rule.selector(), &options)),
             statements: rule.statements().map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
         });
-        let notices = report::triage::internal::notices(analysis, &options).into_iter();
+        let notices = report::triage::notices(analysis, &options).into_iter();
         let unreadable = analysis.unreadable().iter().take(MAX_LISTED).map(|record| {
             (
                 analysis.sources()[record.input].name.clone(),

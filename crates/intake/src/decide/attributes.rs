@@ -49,5 +49,5 @@ pub(crate) fn split(
 /// Whether this is a plain SQS message without `MessageAttributes`, which a Lambda event calls `messageAttributes`.
 fn has_only_a_body(row: &Row, sources: &[Source<'_>]) -> bool {
     let record = row.place.text_in(sources[row.input()].export.text());
-    row.system() == System::SQS && !record.contains("essageAttributes")
+    row.system() == System::Sqs && !record.contains("essageAttributes")
 }

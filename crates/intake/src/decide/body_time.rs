@@ -31,8 +31,7 @@ impl BodyTime {
 /// ambiguous day and month takes its later interpretation, unless that is in the future.
 pub(crate) fn earliest<'a>(message: &'a Message, scope: &Scope, now: i64) -> Option<(i64, &'a str)> {
     let is_stated = scope.statement.created.is_some();
-    if !is_stated && !message.warnings.iter().any(|it| it.code == WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY)
-    {
+    if !is_stated && !message.warnings.iter().any(|it| it.code == WarningCode::SentAfterATimeInTheBody) {
         return None;
     }
     let times = message.body_times.iter().filter(|it| scope.created_path.is_none() || !it.is_of_an_entity());

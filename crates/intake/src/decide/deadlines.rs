@@ -7,7 +7,6 @@ use serde::Serialize;
 
 /// When the broker deletes a dead letter.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Deletion {
     /// The deletion time, in microseconds since the Unix epoch.
     pub at: i64,

@@ -62,7 +62,7 @@ pub(crate) fn evaluate(
         redrive_budget: policy.redrive_budget,
         waiting: context.waiting,
         failed_again: history.has_failed_again(),
-        independent_queues: scope.independent.as_ref().is_some_and(|it| it.value),
+        independent_queues: scope.statement.independent_queues.as_ref().is_some_and(|it| it.value),
         copy_of: history.possible_original.map(|it| Box::new((it.operation.clone(), it.at))),
         is_assumed_copy: history.is_assumed_copy(),
         holds_copies: history.holds_copies,
@@ -91,7 +91,7 @@ fn apply_batch_evidence<'a>(
     batch: BatchEvidence,
     findings: &mut Findings<'a>,
 ) {
-    let independent = subject.scope.independent.as_ref();
+    let independent = subject.scope.statement.independent_queues.as_ref();
     if let Some((passes, why)) = batch.holds(gate, independent.map(|it| it.value))
         && gate.holds(&findings.evidence) == Fact::Known(true)
     {

@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// The attribution of a statement: its author, source and time.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Word {
     /// The author.
     pub who: String,
@@ -17,7 +16,6 @@ pub struct Word {
 
 /// Where a gate's evidence comes from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Basis {
     /// The export.

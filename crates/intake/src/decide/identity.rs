@@ -147,7 +147,7 @@ pub(crate) fn is_deduplication_id(path: &str) -> bool {
 
 /// Whether a message is its own operation: it has no usable operation ID, and its consumer is stated to be idempotent.
 pub(crate) fn is_own_operation(operation: Option<&Candidate>, scope: &Scope) -> bool {
-    scope.idempotent.as_ref().is_some_and(|it| it.value)
+    scope.statement.idempotent_consumer.as_ref().is_some_and(|it| it.value)
         && operation.is_none_or(|it| {
             it.value.trim().is_empty() || changes_on_redrive(it.warning) || is_deduplication_id(&it.path)
         })

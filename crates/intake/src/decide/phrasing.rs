@@ -1,4 +1,4 @@
-//! Chooses among the sentences for one reason. A reason's code is released, so only its words can follow the evidence.
+//! Chooses among the sentences for one reason. Scripts match a reason's code, so the evidence changes only its words.
 
 use crate::decide::possible_copy::is_assumed;
 use crate::{Outcome, Reason, Row};

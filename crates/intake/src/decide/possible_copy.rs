@@ -47,8 +47,10 @@ pub(crate) fn is_assumed(row: &Row, reason: Reason) -> bool {
     }
 }
 
-/// Whether the reason that a row is reported with holds only if it is a copy.
-pub fn may_be_copy(row: &Row) -> bool {
-    row.profile.assumed != Assumed::default()
-        && row.deciding().is_some_and(|(_, reason)| is_assumed(row, reason))
+impl Row {
+    /// Whether the reason that the row is reported with holds only if it is a copy.
+    pub fn may_be_copy(&self) -> bool {
+        self.profile.assumed != Assumed::default()
+            && self.deciding().is_some_and(|(_, reason)| is_assumed(self, reason))
+    }
 }

@@ -12,9 +12,7 @@ use crate::{Doubt, Verdict};
 use std::cmp::Reverse;
 
 /// Messages from one source queue that may be copies of each other.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct EqualPayloads {
     /// The row indexes, the original first. There is only one if the other messages are in the ledger.
     pub rows: Vec<usize>,

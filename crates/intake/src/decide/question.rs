@@ -4,7 +4,7 @@
 //! them all. Once a gate is known to fail, no other answer can change the decision, so nothing more is asked.
 
 use crate::decide::gates::remediation::is_support_known;
-use crate::{Message, Nature, Policy, Reason, Statement, Why};
+use crate::{Message, Nature, Policy, Reason, Statement};
 use lifecycle::Gate;
 use serde::Serialize;
 
@@ -23,12 +23,16 @@ pub enum Question {
     Schema,
     /// Whether a redrive would repeat a side effect of an earlier attempt.
     Effect,
+    /// Whether it is expected that an evidence file, a path or a spelling in a rule matches no message.
+    Unmatched,
     /// When the message was created.
     Creation,
     /// The message's time to live (TTL).
     TimeToLive,
     /// Which field has the operation ID.
     Operation,
+    /// Whether the side effects of the operation's copies in different source queues are independent.
+    Independence,
     /// Whether the body is printed as text or as base64.
     Encoding,
     /// Whether the body is the original one, as shown by its hash.
@@ -39,16 +43,8 @@ pub enum Question {
     RedriveBudget,
 }
 
-impl Question {
-    /// Whether one answer can apply to many messages. A hash or a creation time applies to a single message.
-    pub fn is_shared(self) -> bool {
-        !matches!(self, Question::Original | Question::Creation)
-    }
-}
-
 /// The status of a decision.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Standing {
     /// Every gate passes.
@@ -61,7 +57,6 @@ pub enum Standing {
 
 /// The status of one gate while questions are being answered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Light {
     /// The gate's condition is met.
@@ -78,7 +73,6 @@ pub enum Light {
 
 /// The open questions about a message, and the status of each gate.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Inquiry {
     /// The status of the decision.
     pub standing: Standing,
@@ -91,7 +85,7 @@ pub struct Inquiry {
     /// The gate that the next question is about, or that holds the message.
     pub gate: Option<Gate>,
     /// Why that gate does not pass.
-    pub why: Option<Why>,
+    pub why: Option<Reason>,
     /// The status of each of the eight gates, in order.
     pub lights: Vec<Light>,
     /// The remaining questions, in order.
@@ -117,7 +111,7 @@ impl Inquiry {
         if settled.is_some() {
             open.clear();
         }
-        let (gate, why) = deciding.map(|(gate, state)| (gate, state.reason.into())).unzip();
+        let (gate, why) = deciding.map(|(gate, state)| (gate, state.reason)).unzip();
         let lights = gates.map(|(it, state)| match (state.passes, standing, gate == Some(it)) {
             (Some(true), ..) => Light::Passed,
             (Some(false), ..) | (None, Standing::Hold, true) => Light::Stopped,
@@ -191,6 +185,7 @@ fn missing(
                 .then_some(Question::Creation),
             policy.ttl_seconds.is_none().then_some(Question::TimeToLive),
         ],
+        Gate::Identity if reason == Reason::IndependenceUnknown => [Some(Question::Independence), None],
         Gate::Identity => [Some(Question::Operation), None],
         Gate::Body => {
             let is_encoding = matches!(reason, Reason::TextOrBase64 | Reason::NotBase64);

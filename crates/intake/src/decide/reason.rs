@@ -1,61 +1,10 @@
 //! Why a gate passes or holds a message. Each reason has a sentence in the `report` crate, under `why.ID`.
 
-use serde::{Serialize, Serializer};
+use crate::string_enum::string_enum;
 
-/// Declares the non-exhaustive [`Reason`] and the frozen [`Why`] from one list. Each `later` reason maps to the closest `Why`.
-macro_rules! reasons {
-    (released { $($name:ident = $id:literal,)* } later { $($later:ident = $later_id:literal => $closest:ident,)* }) => {
-        /// Why a gate passes or holds a message. It serializes as its [ID](Reason::id).
-        #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-        #[non_exhaustive]
-        pub enum Reason {
-            $(#[doc = concat!("`", $id, "`")] $name,)*
-            $(#[doc = concat!("`", $later_id, "`")] $later,)*
-        }
-
-        impl Reason {
-            /// Every reason in this release.
-            pub const ALL: &[Reason] = &[$(Reason::$name,)* $(Reason::$later,)*];
-
-            /// The stable ID, such as `too_old`.
-            pub fn id(self) -> &'static str {
-                match self {
-                    $(Reason::$name => $id,)*
-                    $(Reason::$later => $later_id,)*
-                }
-            }
-        }
-
-        /// Why a gate passes or holds a message: the frozen subset of [`Reason`] that earlier releases had.
-        #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-        #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-        #[serde(rename_all = "snake_case")]
-        #[expect(missing_docs, reason = "each is the `Reason` of the same name")]
-        pub enum Why {
-            $($name,)*
-        }
-
-        impl From<Reason> for Why {
-            fn from(reason: Reason) -> Self {
-                match reason {
-                    $(Reason::$name => Why::$name,)*
-                    $(Reason::$later => Why::$closest,)*
-                }
-            }
-        }
-
-        impl From<Why> for Reason {
-            fn from(why: Why) -> Self {
-                match why {
-                    $(Why::$name => Reason::$name,)*
-                }
-            }
-        }
-    };
-}
-
-reasons! {
-    released {
+string_enum! {
+    /// Why a gate passes or holds a message. Where counts are equal, reports list reasons in this order.
+    Reason::id {
         DeadLettered = "dead_lettered",
         NotSaidToBeDead = "not_said_to_be_dead",
         NotDead = "not_dead",
@@ -124,32 +73,24 @@ reasons! {
         RedrivesUnknown = "redrives_unknown",
         LedgerBelowTheEvidence = "ledger_below_the_evidence",
         BudgetUnknown = "budget_unknown",
-    }
-    later {
-        LedgerUnreadable = "ledger_unreadable" => RedrivesUnknown,
-        EffectHappened = "effect_happened" => EffectNotKnown,
-        CopyTookEffect = "copy_took_effect" => SecondCopy,
-        CopyEffectUnknown = "copy_effect_unknown" => EffectNotKnown,
-        ConflictingRows = "conflicting_rows" => EffectNotKnown,
-        ConflictingRules = "conflicting_rules" => EffectNotKnown,
-        AlreadyRedriven = "already_redriven" => BudgetUsedUp,
-        RedrivePending = "redrive_pending" => MayHaveRun,
-        RetryById = "retry_by_id" => BodyIsTheOriginal,
-        Unedited = "unedited" => BodyIsTheOriginal,
-        Edited = "edited" => BodyIsAnother,
-        LedgerSimilarId = "ledger_similar_id" => LedgerBelowTheEvidence,
-        IndependenceUnknown = "independence_unknown" => SecondCopy,
-        NotIndependent = "not_independent" => SecondCopy,
-        IdempotentConsumer = "idempotent_consumer" => IdStays,
-        LedgerOtherBody = "ledger_other_body" => TwoBodies,
-        LedgerSameBody = "ledger_same_body" => LedgerBelowTheEvidence,
-        UnmatchedInput = "unmatched_input" => EffectUnknown,
-        YoungSinceDeadLettered = "young_since_dead_lettered" => Young,
-    }
-}
-
-impl Serialize for Reason {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(self.id())
+        LedgerUnreadable = "ledger_unreadable",
+        EffectHappened = "effect_happened",
+        CopyTookEffect = "copy_took_effect",
+        CopyEffectUnknown = "copy_effect_unknown",
+        ConflictingRows = "conflicting_rows",
+        ConflictingRules = "conflicting_rules",
+        AlreadyRedriven = "already_redriven",
+        RedrivePending = "redrive_pending",
+        RetryById = "retry_by_id",
+        Unedited = "unedited",
+        Edited = "edited",
+        LedgerSimilarId = "ledger_similar_id",
+        IndependenceUnknown = "independence_unknown",
+        NotIndependent = "not_independent",
+        IdempotentConsumer = "idempotent_consumer",
+        LedgerOtherBody = "ledger_other_body",
+        LedgerSameBody = "ledger_same_body",
+        UnmatchedInput = "unmatched_input",
+        YoungSinceDeadLettered = "young_since_dead_lettered",
     }
 }

@@ -4,7 +4,7 @@
 //! [`NoCommand`] gives the reason. Each value from the export is validated or quoted for the target console, and a value
 //! with a control character is never put in a command.
 
-use crate::Decision;
+use crate::Verdict;
 use crate::read::families::Again;
 use crate::read::message::Message;
 use crate::read::origin::Part;
@@ -14,7 +14,6 @@ use serde::Serialize;
 
 /// A redrive command for a shell or console, with its caveats.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Resend {
     /// Where to run the command.
     pub console: Console,
@@ -28,7 +27,6 @@ pub struct Resend {
 
 /// Where a command is run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Console {
     /// A POSIX shell.
@@ -43,7 +41,6 @@ pub enum Console {
 
 /// A limitation or side effect of a redrive command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Caveat {
     /// The broker assigns a new message ID.
@@ -76,7 +73,6 @@ pub enum Caveat {
 
 /// Why there is no redrive command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum NoCommand {
     /// A gate holds the message.
@@ -109,20 +105,20 @@ pub enum NoCommand {
 ///
 /// # Errors
 /// When a gate holds the message, or no command can redrive it unchanged.
-pub(crate) fn resend(record: &Message, decision: &Decision, file: &str) -> Result<Resend, NoCommand> {
-    if decision.stopped.is_some() {
+pub(crate) fn resend(record: &Message, verdict: &Verdict, file: &str) -> Result<Resend, NoCommand> {
+    if verdict.stopped.is_some() {
         return Err(NoCommand::Held);
     }
     match record.system.family().again {
         Again::NoTool => Err(NoCommand::NoTool),
         Again::Bytes { command, takes_along } => {
-            let id = decision.gates.iter().find(|judged| judged.gate == Gate::Identity);
+            let id = verdict.gates.iter().find(|result| result.gate == Gate::Identity);
             // Ignore case: Lambda events spell the SQS field names in camel case.
             let begins = |path: &str, start: &str| {
                 path.get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start))
             };
             let is_left = |path: &str| !takes_along.iter().any(|start| begins(path, start));
-            if id.and_then(|judged| judged.path.as_deref()).is_some_and(is_left) {
+            if id.and_then(|result| result.path.as_deref()).is_some_and(is_left) {
                 return Err(NoCommand::IdNotCarried);
             }
             // Never send a body that the export tool decoded or re-serialized: its bytes may differ from the original.
@@ -149,7 +145,7 @@ fn id_of(record: &Message) -> Result<&str, NoCommand> {
     let id = record.broker_id.as_ref().ok_or(NoCommand::NameMissing)?;
     // A joined row can have two `id` columns, and either could be the other table's.
     let is_ambiguous =
-        record.warnings.iter().any(|it| it.code == WarningCode::DUPLICATE_MEMBER && it.path == id.path);
+        record.warnings.iter().any(|it| it.code == WarningCode::DuplicateMember && it.path == id.path);
     if is_ambiguous { Err(NoCommand::NameMissing) } else { Ok(&id.value) }
 }
 

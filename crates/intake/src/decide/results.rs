@@ -103,7 +103,7 @@ impl Results {
             let may_be_empty = !results.rows.is_empty() || input + 1 < sources.len();
             match messages.finish() {
                 Ok(summary) => results.summary = results.summary.or(Some(summary)),
-                Err(error) if may_be_empty && error.code == ReadErrorCode::NO_RECORDS => {}
+                Err(error) if may_be_empty && error.code == ReadErrorCode::NoRecords => {}
                 Err(error) => return Err(refused(&source.name, error)),
             }
         }
@@ -229,7 +229,7 @@ impl<'a> Pass<'a> {
             redrives: verdict.redrives,
             fixed: scope.stated_fix(),
             effect: scope.stated_effect(),
-            independent: scope.independent.as_ref().map(|it| it.value),
+            independent: scope.statement.independent_queues.as_ref().map(|it| it.value),
             batch: BatchEvidence::default(),
             assumed: Assumed { copy_of_send: verdict.is_assumed_copy, ..Assumed::default() },
             was_sent_with_other_body: verdict.gates.iter().any(|it| it.reason == Reason::LedgerOtherBody),
@@ -239,7 +239,7 @@ impl<'a> Pass<'a> {
             warnings: message
                 .warnings
                 .iter()
-                .filter(|it| !has_joined_error || it.code != WarningCode::REASON_MISSING)
+                .filter(|it| !has_joined_error || it.code != WarningCode::ReasonMissing)
                 .map(|it| (it.code.as_str(), strings.intern(&it.path)))
                 .collect(),
         };

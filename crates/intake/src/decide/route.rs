@@ -2,7 +2,7 @@
 
 use crate::decide::resend::part;
 use crate::read::json::Object;
-use crate::{Message, Origin, Part, System, VariantId};
+use crate::{Message, Origin, Part, System, Variant};
 use serde::Serialize;
 
 /// The header in which `redrive.py` names the queue that it sent a message to.
@@ -17,7 +17,6 @@ pub(crate) const REDRIVE_ID_HEADER: &str = "x-dlq-lab-redrive-id";
 /// A broker that `redrive.py` supports.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Broker {
     /// Amazon SQS, standard or FIFO.
     Sqs,
@@ -27,7 +26,6 @@ pub enum Broker {
 
 /// What a client needs to redrive a message by publishing it unchanged.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Route {
     /// The broker that has the message.
     pub broker: Broker,
@@ -68,7 +66,7 @@ impl Message {
         let broker = self.broker()?;
         let source = self.source_queue().map(str::to_owned);
         // No route: a manual destination could contradict the framework's address, which `redrive.py` reads only on RabbitMQ.
-        let is_framework = broker == Broker::Sqs && !matches!(self.system, System::SQS | System::SNS);
+        let is_framework = broker == Broker::Sqs && !matches!(self.system, System::Sqs | System::Sns);
         if source.is_none() && is_framework && self.source.iter().any(|it| it.part == Part::Queue) {
             return None;
         }
@@ -80,8 +78,8 @@ impl Message {
     pub fn transport_id(&self, text: &str) -> Option<String> {
         let record = || Some(Object::of(text.get(self.place.range()?)?, "")?.ignoring_case());
         let id = match self.variant {
-            VariantId::IN_SQS => record()?.found("MessageId"),
-            VariantId::IN_RABBITMQ => {
+            Variant::InSqs => record()?.found("MessageId"),
+            Variant::InRabbitmq => {
                 let properties = record()?.object("properties")?;
                 properties.found("message_id").or_else(|| properties.found("messageId"))
             }
@@ -97,11 +95,11 @@ impl Message {
 
     pub(crate) fn broker(&self) -> Option<Broker> {
         match (self.variant, self.system) {
-            (VariantId::EASYNETQ, _) | (_, System::LAMBDA) => None,
-            (_, System::EVENTBRIDGE) => self.target_queue().map(|_| Broker::Sqs),
-            (_, System::SQS) | (VariantId::IN_SQS, _) => Some(Broker::Sqs),
-            (_, System::SNS) if self.envelope.is_some() => Some(Broker::Sqs),
-            (_, System::RABBITMQ) | (VariantId::IN_RABBITMQ, _) => Some(Broker::RabbitMq),
+            (Variant::EasyNetQ, _) | (_, System::Lambda) => None,
+            (_, System::EventBridge) => self.target_queue().map(|_| Broker::Sqs),
+            (_, System::Sqs) | (Variant::InSqs, _) => Some(Broker::Sqs),
+            (_, System::Sns) if self.envelope.is_some() => Some(Broker::Sqs),
+            (_, System::RabbitMq) | (Variant::InRabbitmq, _) => Some(Broker::RabbitMq),
             _ => None,
         }
     }
@@ -135,7 +133,7 @@ impl Message {
             self.has_only_expired && self.put_aside.as_deref().is_some_and(|it| !is_from_broker(it));
         let clues = || self.source.iter().filter(|it| it.part == Part::Queue);
         let recorded = clues().find(|it| is_from_broker(&it.path) && !was_delayed).map(|it| &*it.value);
-        let reported = clues().filter(|it| !is_from_broker(&it.path) && self.system != System::CELERY);
+        let reported = clues().filter(|it| !is_from_broker(&it.path) && self.system != System::Celery);
         let mut queues = recorded.into_iter().chain(reported.filter_map(|it| reported_queue(it, broker)));
         let queue = queues.next()?;
         queues.all(|other| other == queue || sqs_queue_name(queue) == Some(other)).then_some(queue)

@@ -122,7 +122,6 @@ impl Row {
     }
 
     /// Whether the message is in an SQS FIFO queue.
-    #[doc(hidden)]
     pub fn is_fifo(&self) -> bool {
         self.profile.is_fifo
     }
@@ -149,12 +148,10 @@ impl Row {
         })
     }
 
-    /// The open questions of [`Row::inquiry`], each with its gate's reason, without allocating.
-    pub(crate) fn questions(&self) -> impl Iterator<Item = (Question, Reason)> {
+    /// The open questions of [`Row::inquiry`], without allocating.
+    pub(crate) fn questions(&self) -> impl Iterator<Item = Question> {
         let is_open = self.states().all(|(_, state)| state.passes == Some(true) || state.is_open());
-        self.states()
-            .filter(move |_| is_open)
-            .flat_map(|(_, state)| state.questions.into_iter().flatten().map(move |it| (it, state.reason)))
+        self.states().filter(move |_| is_open).flat_map(|(_, state)| state.questions.into_iter().flatten())
     }
 
     /// Applies the evidence that is available only after all messages are read. It can make a gate fail, but never pass.
@@ -173,7 +170,8 @@ impl Row {
             } else if let Some((passes, reason)) = batch.holds(gate, self.profile.independent)
                 && state.passes == Some(true)
             {
-                let question = if gate == Gate::Identity { Question::Operation } else { Question::Effect };
+                let question =
+                    if gate == Gate::Identity { Question::Independence } else { Question::Unmatched };
                 *state =
                     GateState { passes, reason, questions: [passes.is_none().then_some(question), None] };
             }

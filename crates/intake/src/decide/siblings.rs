@@ -13,9 +13,8 @@ use serde::Serialize;
 
 /// How a message relates to the others with its operation ID.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-pub enum Sibling {
+pub(crate) enum Sibling {
     /// No other message has its operation ID, or it is the one identical copy that can pass.
     #[default]
     Alone,
@@ -61,7 +60,7 @@ impl Sibling {
 
 /// How a message relates to the others in its batch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct BatchContext {
+pub(crate) struct BatchContext {
     /// The message's relation to others with the same operation ID.
     pub sibling: Sibling,
     /// How many later messages have the same ordering key and consumer.

@@ -59,7 +59,6 @@ impl CandidateStats {
 }
 
 /// Whether a field's name declares it an idempotency key or operation ID. Two bodies for one value are then a real conflict.
-#[doc(hidden)]
 pub fn is_named_as_key(path: &str) -> bool {
     ends_with_name(without_value_suffix(path), &KEYS)
 }

@@ -57,7 +57,7 @@ pub struct Verdict {
     pub(crate) holds_copies: bool,
     /// Whether the script must also look for a copy before it sends.
     #[serde(skip)]
-    pub(crate) checks_copies: bool,
+    pub checks_copies: bool,
     /// What older ledger entries and the term `one-per-payload` compare.
     #[serde(skip)]
     pub(crate) exact_payload: ExactPayload,

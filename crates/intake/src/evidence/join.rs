@@ -137,7 +137,6 @@ impl Join {
     }
 
     /// The fields of the export whose values this file has, those with the most such values first.
-    #[doc(hidden)]
     pub fn matching_paths(&self, analysis: &crate::Analysis<'_>) -> Vec<String> {
         use crate::evidence::leaves::{beside_body, of_body};
         let cells = self.rows.iter().flat_map(|row| row.cells.iter().chain([&row.id]));

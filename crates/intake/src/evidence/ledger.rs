@@ -21,7 +21,6 @@ pub struct Entry {
 
 /// A ledger line that could not be parsed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct BadLine {
     /// The line number, from 1.
     pub line: u32,

@@ -38,7 +38,6 @@ pub struct Options {
     #[serde(skip)]
     pub denied: Vec<String>,
     /// Whether `error` in the term `by` ignores IDs, times and counters, as the default groups do.
-    #[doc(hidden)]
     #[serde(skip)]
     pub masks_errors: bool,
 }

@@ -255,7 +255,7 @@ impl<'a> Fields<'a> {
 
     fn message_type(&self) -> Option<Cow<'a, str>> {
         let tool = part(self.message, Part::Function)
-            .filter(|_| self.message.system != System::LAMBDA)
+            .filter(|_| self.message.system != System::Lambda)
             .map(Cow::from);
         tool.or_else(|| self.body().and_then(|body| TYPE_FIELDS.iter().find_map(|name| body.value(name))))
     }

@@ -7,7 +7,6 @@ use std::fmt;
 
 /// The limits that apply to every record from one source. An unset limit is unknown, and a gate that needs it does not pass.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(optional_fields))]
 #[serde(default, deny_unknown_fields)]
 pub struct Policy {
     /// The time of the decision, in microseconds since the Unix epoch.
@@ -28,7 +27,6 @@ pub struct Policy {
 
 /// A value that a user states, with its author, source and time. The value is a boolean, integer, string or code.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Said<T> {
     /// The stated value.
     pub value: T,
@@ -102,7 +100,6 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Said<T> {
 
 /// The facts that a user states about a message.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(optional_fields))]
 #[serde(default, deny_unknown_fields)]
 pub struct Statement {
     /// Whether the message is in a dead-letter queue and nowhere else.
@@ -133,11 +130,16 @@ pub struct Statement {
     pub redrives: Option<Said<u32>>,
     /// When the message was last sent with its current ID, in microseconds since the Unix epoch.
     pub last_sent: Option<Said<i64>>,
+    /// Whether nobody has edited the body.
+    pub unedited: Option<Said<bool>>,
+    /// Whether its side effects are independent of those of its copies in other source queues.
+    pub independent_queues: Option<Said<bool>>,
+    /// Whether the consumer can safely process it twice.
+    pub idempotent_consumer: Option<Said<bool>>,
 }
 
 /// Why a redrive would be dropped, refused or lost by the destination.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Obstacle {
     /// A lock on the job is still held.
@@ -154,7 +156,6 @@ pub enum Obstacle {
 
 /// A side effect that may already have happened, and would make a redrive harmful.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Hazard {
     /// An earlier attempt did part of the work, and a redrive would repeat that part.
@@ -185,6 +186,9 @@ impl Statement {
             body_encoding: self.body_encoding.or(common.body_encoding),
             redrives: self.redrives.or(common.redrives),
             last_sent: self.last_sent.or(common.last_sent),
+            unedited: self.unedited.or(common.unedited),
+            independent_queues: self.independent_queues.or(common.independent_queues),
+            idempotent_consumer: self.idempotent_consumer.or(common.idempotent_consumer),
         }
     }
 }

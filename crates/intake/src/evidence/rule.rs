@@ -33,7 +33,6 @@ pub struct Selector(
 
 impl Selector {
     /// One of the values that it accepts at `path`.
-    #[doc(hidden)]
     pub fn example(&self, path: &str) -> Option<&str> {
         self.0.get(path)?.first().map(String::as_str)
     }

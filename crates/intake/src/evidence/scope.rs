@@ -8,15 +8,12 @@ use lifecycle::Gate;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// All statements that apply to a message. It extends [`Statement`], which is a released type and cannot gain fields.
+/// The statements that apply to a message, and what the terms and rules add to them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Scope {
     pub(crate) statement: Statement,
     /// The stated side effect. Stating it also sets `statement.effect_known`.
     pub(crate) effect: Option<Said<Effect>>,
-    pub(crate) unedited: Option<Said<bool>>,
-    pub(crate) independent: Option<Said<bool>>,
-    pub(crate) idempotent: Option<Said<bool>>,
     /// Whether identical payloads with different per-publish IDs count as copies of one operation.
     pub(crate) one_per_payload: bool,
     /// If all messages that may be copies count as copies: the names of those that do not.
@@ -47,11 +44,11 @@ impl Scope {
             (Gate::Age, conflicts(&mut own.created, other.created.as_ref())),
             (Gate::Age, conflicts(&mut self.created_path, rule.created_path.as_ref())),
             (Gate::Age, own.created.is_some() && self.created_path.is_some()),
-            (Gate::Identity, conflicts(&mut self.independent, rule.independent.as_ref())),
-            (Gate::Identity, conflicts(&mut self.idempotent, rule.idempotent.as_ref())),
+            (Gate::Identity, conflicts(&mut own.independent_queues, other.independent_queues.as_ref())),
+            (Gate::Identity, conflicts(&mut own.idempotent_consumer, other.idempotent_consumer.as_ref())),
             (Gate::Body, conflicts(&mut own.original_sha256, other.original_sha256.as_ref())),
             (Gate::Body, conflicts(&mut own.body_encoding, other.body_encoding.as_ref())),
-            (Gate::Body, conflicts(&mut self.unedited, rule.unedited.as_ref())),
+            (Gate::Body, conflicts(&mut own.unedited, other.unedited.as_ref())),
             (Gate::RedriveBudget, conflicts(&mut own.redrives, other.redrives.as_ref())),
         ];
         self.counts_own_redrives |= rule.counts_own_redrives;
@@ -61,16 +58,16 @@ impl Scope {
 
     /// The boolean statements, each with its term name.
     fn booleans(&mut self) -> [(&'static str, &mut Option<Said<bool>>); 8] {
-        let Statement { dead, approved, fixed, schema_supported, effect_known, .. } = &mut self.statement;
+        let stated = &mut self.statement;
         [
-            ("dead", dead),
-            ("approved", approved),
-            ("fixed", fixed),
-            ("schema-supported", schema_supported),
-            ("effect-known", effect_known),
-            ("unedited", &mut self.unedited),
-            ("independent-queues", &mut self.independent),
-            ("idempotent-consumer", &mut self.idempotent),
+            ("dead", &mut stated.dead),
+            ("approved", &mut stated.approved),
+            ("fixed", &mut stated.fixed),
+            ("schema-supported", &mut stated.schema_supported),
+            ("effect-known", &mut stated.effect_known),
+            ("unedited", &mut stated.unedited),
+            ("independent-queues", &mut stated.independent_queues),
+            ("idempotent-consumer", &mut stated.idempotent_consumer),
         ]
     }
 
@@ -273,13 +270,10 @@ impl RuleSet {
         }
         let blanket = &self.blanket;
         let mut scope = Scope {
-            independent: scope.independent.or_else(|| blanket.independent.clone()),
-            idempotent: scope.idempotent.or_else(|| blanket.idempotent.clone()),
             one_per_payload: blanket.one_per_payload,
             hold_copies_except: blanket.hold_copies_except.clone(),
             statement: scope.statement.or(&blanket.statement),
             effect: scope.effect.or_else(|| blanket.effect.clone()),
-            unedited: scope.unedited.or_else(|| blanket.unedited.clone()),
             created_path: scope.created_path.or_else(|| blanket.created_path.clone()),
             ..scope
         };

@@ -25,17 +25,19 @@ pub struct Spellings {
     pub in_message: String,
 }
 
-/// Whether a spelling is what holds every message. Nothing else is then unconfirmed.
-pub fn has_misspelling(analysis: &Analysis<'_>) -> bool {
-    !analysis.results.misspellings.is_empty()
-}
-
-/// The spellings that a notice is about; `None` for any other kind of notice.
-pub fn spellings<'a>(analysis: &'a Analysis<'_>, notice: &Notice) -> Option<&'a Spellings> {
-    if notice.code != UNCONFIRMED_SPELLING {
-        return None;
+impl Analysis<'_> {
+    /// Whether a spelling is what holds every message. Nothing else is then unconfirmed.
+    pub fn has_misspelling(&self) -> bool {
+        !self.results.misspellings.is_empty()
     }
-    analysis.results.misspellings.iter().find(|it| it.path == notice.subject)
+
+    /// The spellings that a notice is about; `None` for any other kind of notice.
+    pub fn spellings(&self, notice: &Notice) -> Option<&Spellings> {
+        if notice.code != UNCONFIRMED_SPELLING {
+            return None;
+        }
+        self.results.misspellings.iter().find(|it| it.path == notice.subject)
+    }
 }
 
 /// A rule that can hold messages, and that only a spelling keeps from selecting one.

@@ -247,6 +247,7 @@ impl Terms {
     }
 
     fn insert(&mut self, name: &str, term: Term) -> Result<(), Error> {
+        // Stored terms files can have `letter`, and underscores.
         let normalized = if name == "letter" { "message".to_owned() } else { name.replace('_', "-") };
         let mut names = SETTINGS.iter().chain(STATEMENTS).chain(COMMAND_OPTIONS);
         let Some(known) = names.find(|known| **known == normalized) else {
@@ -328,14 +329,14 @@ impl Terms {
             created: author.states(if created_path.is_some() { None } else { self.timestamp("created")? }),
             original_sha256: author.states(self.get("original").map(str::to_owned)),
             body_encoding: author.states(self.read("encoding", ErrorKind::Encoding, parse_encoding)?),
+            unedited: author.states(boolean("unedited")?),
+            independent_queues: author.states(boolean("independent-queues")?),
+            idempotent_consumer: author.states(boolean("idempotent-consumer")?),
             ..Statement::default()
         };
         Ok(Scope {
             statement,
             effect: author.states(effect),
-            unedited: author.states(boolean("unedited")?),
-            independent: author.states(boolean("independent-queues")?),
-            idempotent: author.states(boolean("idempotent-consumer")?),
             one_per_payload: boolean(ONE_PER_PAYLOAD)? == Some(true),
             hold_copies_except: (boolean(HOLD_COPIES)? == Some(true))
                 .then(|| Arc::new(self.items(NOT_COPIES).map(str::to_owned).collect())),

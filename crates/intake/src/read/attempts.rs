@@ -4,7 +4,6 @@ use serde::Serialize;
 
 /// A counter that the export reports for a message.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Count {
     /// The path of the field.
     pub path: String,
@@ -18,7 +17,6 @@ pub struct Count {
 
 /// What a [`Count`] measures.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Meaning {
     /// The receive count across all queues. Reading the message from the DLQ increments it too.

@@ -44,7 +44,6 @@ pub struct Body {
 
 /// An encoding or envelope that was removed to get the body.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Layer {
     /// JSON string escaping.
@@ -67,7 +66,6 @@ pub enum Layer {
 
 /// Why a body may differ from what the producer sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Loss {
     /// The export tool parsed and re-serialized the body. Export it again as raw content.
@@ -92,7 +90,6 @@ pub enum Loss {
 
 /// The user's choice of encoding for a body that the export tool may have printed as either text or base64.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum BodyEncoding {
     /// The tool printed the original text.
@@ -103,7 +100,6 @@ pub enum BodyEncoding {
 
 /// A checksum of the body that the export declares, such as SQS's `MD5OfBody`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Digest {
     /// The hash algorithm.
     pub algorithm: Algorithm,
@@ -117,7 +113,6 @@ pub struct Digest {
 
 /// The hash algorithm of a declared digest.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Algorithm {
     /// MD5. It detects accidental corruption, not tampering.
@@ -126,7 +121,6 @@ pub enum Algorithm {
 
 /// The result of checking a body against its declared digest.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum DigestVerdict {
     /// The body matches the digest.

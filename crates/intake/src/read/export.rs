@@ -19,7 +19,7 @@ use std::sync::OnceLock;
 /// ```
 /// let export = intake::Export::open(br#"{"Messages":[{"MessageId":"m-1","Body":"x"}]}"#, None)?;
 /// let message = export.messages().flatten().next().unwrap();
-/// assert_eq!(message.system, intake::System::SQS);
+/// assert_eq!(message.system, intake::System::Sqs);
 /// assert_eq!(export.message_at(message.place), Some(message));
 /// # Ok::<(), intake::ReadError>(())
 /// ```
@@ -50,21 +50,10 @@ impl<'a> Export<'a> {
     /// # Errors
     /// The input is empty, blank, an image, an archive or invalid UTF-16. [`Messages::finish`] reports other causes.
     pub fn open(bytes: &'a [u8], system: Option<System>) -> Result<Self, ReadError> {
-        Self::new(Source::decode(bytes)?, system)
-    }
-
-    /// Opens an export and takes ownership of its bytes.
-    ///
-    /// # Errors
-    /// As for [`Export::open`].
-    pub fn from_vec(bytes: Vec<u8>, system: Option<System>) -> Result<Self, ReadError> {
-        Self::new(Source::from_vec(bytes)?, system)
-    }
-
-    fn new(mut source: Source<'a>, system: Option<System>) -> Result<Self, ReadError> {
+        let mut source = Source::decode(bytes)?;
         source.normalize();
         if source.text.trim().is_empty() {
-            return Err(ReadError::new(ReadErrorCode::BLANK));
+            return Err(ReadError::new(ReadErrorCode::Blank));
         }
         let index = Index::build(&source);
         let mut export =
@@ -97,7 +86,6 @@ impl<'a> Export<'a> {
             export: self,
             splitter: Splitter::new(self.text()),
             position: 0,
-            accepts: |_| true,
             number: 0,
             offset: 0,
             line: 1,
@@ -169,7 +157,7 @@ impl<'a> Export<'a> {
 
     /// Applies the score that follows a Sidekiq job, and returns whether there was one.
     fn add_score(&self, message: &mut Message, next_position: usize) -> bool {
-        if message.system != System::SIDEKIQ {
+        if message.system != System::Sidekiq {
             return false;
         }
         let score = match &self.index {
@@ -201,7 +189,6 @@ pub struct Messages<'a> {
     splitter: Splitter<'a>,
     /// The cursor of an export with an index.
     position: usize,
-    accepts: fn(System) -> bool,
     // The location of the previous record.
     number: u32,
     offset: usize,
@@ -232,11 +219,6 @@ impl Messages<'_> {
         self.export.index.as_ref().map_or_else(|| self.splitter.form(), |index| index.form)
     }
 
-    /// Reports a message as not recognized unless `accepts` returns true for its system.
-    pub(crate) fn restricted_to(self, accepts: fn(System) -> bool) -> Self {
-        Messages { accepts, ..self }
-    }
-
     fn advance_to(&mut self, offset: usize, length: usize) -> Place {
         let lines = self.export.text()[self.offset..offset].matches('\n').count();
         self.line = self.line.saturating_add(u32::try_from(lines).unwrap_or(u32::MAX));
@@ -258,7 +240,7 @@ impl Iterator for Messages<'_> {
         self.position += 1;
         let place = self.advance_to(piece.offset, piece.length);
         let flaw = match export.parse((piece, object), place) {
-            Ok((detection, mut message)) if (self.accepts)(message.system) => {
+            Ok((detection, mut message)) => {
                 self.detection.get_or_insert(detection);
                 if export.add_score(&mut message, self.position) {
                     match export.index {
@@ -268,7 +250,6 @@ impl Iterator for Messages<'_> {
                 }
                 return Some(Ok(message));
             }
-            Ok(_) => Flaw::NotRecognized,
             Err(flaw) => flaw,
         };
         let broken = Broken { place, flaw };
@@ -277,18 +258,5 @@ impl Iterator for Messages<'_> {
             self.first_truncated.get_or_insert(broken);
         }
         Some(Err(broken))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{Export, Flaw, ReadErrorCode, System};
-
-    #[test]
-    fn a_system_outside_the_restriction_is_refused() {
-        let export = Export::open(br#"{"MessageId":"m-1","Body":"x"}"#, None).unwrap();
-        let mut messages = export.messages().restricted_to(|system| system != System::SQS);
-        assert_eq!(messages.next().unwrap().unwrap_err().flaw, Flaw::NotRecognized);
-        assert_eq!(messages.finish().unwrap_err().code, ReadErrorCode::NOT_RECOGNIZED);
     }
 }

@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// Why the message failed, according to the export.
 #[derive(Clone, PartialEq, Eq, Default, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Failure {
     /// The exception class, error code or reason.
     pub class: Option<Found>,
@@ -21,7 +20,6 @@ pub struct Failure {
 
 /// The component that reported a failure.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Teller {
     /// The consumer.

@@ -1,55 +1,98 @@
 //! The system that wrote a message, the variant of its export, and the kind of record.
 
 use crate::read::families::{FAMILIES, Family};
-use crate::read::id::open_ids;
+use crate::string_enum::string_enum;
 use serde::{Deserialize, Deserializer, Serialize, de};
 
-open_ids! {
+string_enum! {
     /// A broker or framework. For a format nested in a transport, such as Celery in SQS, it is the inner one.
-    System {
-        ACTIVEMQ = "activemq",
-        AI_SDK = "ai_sdk",
-        ANTHROPIC = "anthropic",
-        ASYNQ = "asynq",
-        AZURE_SERVICE_BUS = "azure_service_bus",
-        AZURE_STORAGE_QUEUE = "azure_storage_queue",
-        BULLMQ = "bullmq",
-        CELERY = "celery",
-        CLOUDEVENTS = "cloudevents",
-        DELAYED_JOB = "delayed_job",
-        DRAMATIQ = "dramatiq",
-        EVENT_GRID = "event_grid",
-        EVENTBRIDGE = "eventbridge",
-        GOOD_JOB = "good_job",
-        HANGFIRE = "hangfire",
-        IBM_MQ = "ibm_mq",
-        KAFKA = "kafka",
-        LAMBDA = "lambda",
-        LANGCHAIN = "langchain",
-        LANGGRAPH = "langgraph",
-        LARAVEL = "laravel",
-        MASSTRANSIT = "masstransit",
-        MCP = "mcp",
-        NATS = "nats",
-        NSERVICEBUS = "nservicebus",
-        OBAN = "oban",
-        OPENAI = "openai",
-        OPENAI_AGENTS = "openai_agents",
-        OPENTELEMETRY = "opentelemetry",
-        PUBSUB = "pubsub",
-        PULSAR = "pulsar",
-        PYDANTIC_AI = "pydantic_ai",
-        RABBITMQ = "rabbitmq",
-        REDIS_STREAM = "redis_stream",
-        RESQUE = "resque",
-        RIVER = "river",
-        RQ = "rq",
-        SIDEKIQ = "sidekiq",
-        SNS = "sns",
-        SOLID_QUEUE = "solid_queue",
-        SQS = "sqs",
-        SYMFONY = "symfony",
-        TEMPORAL = "temporal",
+    System::as_str {
+        /// ActiveMQ, Classic or Artemis.
+        ActiveMq = "activemq",
+        /// A tool call of the AI SDK.
+        AiSdk = "ai_sdk",
+        /// A tool call of an Anthropic model.
+        Anthropic = "anthropic",
+        /// An Asynq task.
+        Asynq = "asynq",
+        /// Azure Service Bus.
+        AzureServiceBus = "azure_service_bus",
+        /// A message of an Azure Storage queue.
+        AzureStorageQueue = "azure_storage_queue",
+        /// A BullMQ job.
+        BullMq = "bullmq",
+        /// A Celery task, in Redis or RabbitMQ.
+        Celery = "celery",
+        /// A CloudEvent in structured JSON.
+        CloudEvents = "cloudevents",
+        /// A job of `delayed_job`.
+        DelayedJob = "delayed_job",
+        /// A Dramatiq message.
+        Dramatiq = "dramatiq",
+        /// An event that Azure Event Grid could not deliver.
+        EventGrid = "event_grid",
+        /// An event that Amazon EventBridge could not deliver, in SQS.
+        EventBridge = "eventbridge",
+        /// A GoodJob job.
+        GoodJob = "good_job",
+        /// A Hangfire job.
+        Hangfire = "hangfire",
+        /// A message of IBM MQ.
+        IbmMq = "ibm_mq",
+        /// A Kafka record that Connect, Spring, Streams, a share group or an application dead-lettered, as printed by a Kafka tool.
+        Kafka = "kafka",
+        /// The record of an AWS Lambda failure destination, by itself or in an SQS body.
+        Lambda = "lambda",
+        /// A tool call in LangChain messages.
+        LangChain = "langchain",
+        /// The state of a LangGraph thread, or a tool call that waits in it.
+        LangGraph = "langgraph",
+        /// A failed job of Laravel.
+        Laravel = "laravel",
+        /// A MassTransit message in RabbitMQ.
+        MassTransit = "masstransit",
+        /// A tool call in a log of the Model Context Protocol.
+        Mcp = "mcp",
+        /// NATS JetStream.
+        Nats = "nats",
+        /// An NServiceBus message, in SQS, RabbitMQ or as text.
+        NServiceBus = "nservicebus",
+        /// An Oban job.
+        Oban = "oban",
+        /// A tool call of an OpenAI model.
+        OpenAi = "openai",
+        /// A tool call in a saved run of the OpenAI Agents SDK.
+        OpenAiAgents = "openai_agents",
+        /// A tool call in an OpenTelemetry span.
+        OpenTelemetry = "opentelemetry",
+        /// Google Cloud Pub/Sub.
+        PubSub = "pubsub",
+        /// Apache Pulsar.
+        Pulsar = "pulsar",
+        /// A tool call of a Pydantic AI agent.
+        PydanticAi = "pydantic_ai",
+        /// RabbitMQ's management interface.
+        RabbitMq = "rabbitmq",
+        /// An entry of a Redis stream.
+        RedisStream = "redis_stream",
+        /// A failed job of Resque.
+        Resque = "resque",
+        /// A River job.
+        River = "river",
+        /// An RQ job.
+        Rq = "rq",
+        /// A Sidekiq job.
+        Sidekiq = "sidekiq",
+        /// An Amazon SNS notification, by itself or in an SQS body.
+        Sns = "sns",
+        /// A Solid Queue job.
+        SolidQueue = "solid_queue",
+        /// Amazon SQS, as `receive-message` prints it.
+        Sqs = "sqs",
+        /// A message of Symfony Messenger.
+        Symfony = "symfony",
+        /// A Temporal history event or server task.
+        Temporal = "temporal",
     }
 }
 
@@ -76,47 +119,78 @@ impl<'de> Deserialize<'de> for System {
     }
 }
 
-open_ids! {
+string_enum! {
     /// The queue type, transport or export tool within a system.
-    VariantId {
-        PLAIN = "plain",
-        STANDARD = "standard",
-        FIFO = "fifo",
-        IN_SQS = "in_sqs",
-        IN_RABBITMQ = "in_rabbitmq",
-        IN_REDIS = "in_redis",
-        REBUS = "rebus",
-        EASYNETQ = "easynetq",
-        CONNECT = "connect",
-        SPRING_KAFKA = "spring_kafka",
-        SPRING_CLOUD_STREAM = "spring_cloud_stream",
-        QUARKUS = "quarkus",
-        STREAMS = "streams",
-        SHARE_GROUP = "share_group",
-        DOTNET_SDK = "dotnet_sdk",
-        SDK_PEEK = "sdk_peek",
-        SERVICE_BUS_EXPLORER = "service_bus_explorer",
-        PULL = "pull",
-        PUSH = "push",
-        MONITOR = "monitor",
-        TASK_INFO = "task_info",
-        REDIS_HASH = "redis_hash",
-        BOARD_API = "board_api",
-        ACTIVE_JOB = "active_job",
-        INVOCATION = "invocation",
-        STREAM_BATCH = "stream_batch",
-        HEADER_TEXT = "header_text",
-        ADVISORY = "advisory",
-        STORED_MESSAGE = "stored_message",
-        HISTORY_EVENT = "history_event",
-        SERVER_TASK = "server_task",
-        ARTEMIS = "artemis",
+    Variant::as_str {
+        /// The system's default or only format.
+        Plain = "plain",
+        /// An SQS standard queue.
+        Standard = "standard",
+        /// An SQS FIFO queue.
+        Fifo = "fifo",
+        /// Carried in an SQS message, as from SNS, EventBridge or Lambda.
+        InSqs = "in_sqs",
+        /// Carried in a RabbitMQ message.
+        InRabbitmq = "in_rabbitmq",
+        /// Stored in Redis.
+        InRedis = "in_redis",
+        /// Rebus in RabbitMQ.
+        Rebus = "rebus",
+        /// An `EasyNetQ` error report in RabbitMQ, which wraps the message.
+        EasyNetQ = "easynetq",
+        /// Kafka Connect's error headers.
+        Connect = "connect",
+        /// Spring Kafka's dead-letter headers.
+        SpringKafka = "spring_kafka",
+        /// Spring Cloud Stream's headers.
+        SpringCloudStream = "spring_cloud_stream",
+        /// The dead-letter headers of Quarkus.
+        Quarkus = "quarkus",
+        /// The error headers of Kafka Streams.
+        Streams = "streams",
+        /// Kafka's own dead-letter headers, for the consumers of a share group.
+        ShareGroup = "share_group",
+        /// A Service Bus message that a .NET SDK serialized.
+        DotnetSdk = "dotnet_sdk",
+        /// A Service Bus message peeked with the SDK.
+        SdkPeek = "sdk_peek",
+        /// Service Bus Explorer's export.
+        ServiceBusExplorer = "service_bus_explorer",
+        /// A message from a Pub/Sub pull subscription.
+        Pull = "pull",
+        /// A message from a Pub/Sub push subscription.
+        Push = "push",
+        /// A task as its monitoring dashboard shows it.
+        Monitor = "monitor",
+        /// An Asynq `TaskInfo`, as a Go program prints it.
+        TaskInfo = "task_info",
+        /// A job as its Redis hash stores it.
+        RedisHash = "redis_hash",
+        /// A BullMQ job as a dashboard's API returns it.
+        BoardApi = "board_api",
+        /// Wrapped by Rails' ActiveJob.
+        ActiveJob = "active_job",
+        /// One failed asynchronous Lambda invocation.
+        Invocation = "invocation",
+        /// A batch of stream records that Lambda failed to process.
+        StreamBatch = "stream_batch",
+        /// Lines of header names and values.
+        HeaderText = "header_text",
+        /// A NATS advisory that delivery of a message has stopped.
+        Advisory = "advisory",
+        /// A message stored in a NATS stream.
+        StoredMessage = "stored_message",
+        /// An event in a Temporal workflow's history.
+        HistoryEvent = "history_event",
+        /// A task from the Temporal server's internal queue.
+        ServerTask = "server_task",
+        /// ActiveMQ Artemis.
+        Artemis = "artemis",
     }
 }
 
 /// The kind of record: a message, a pointer to one, or other failure data.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Nature {
     /// A message or job.

@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// A field's value and its path.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Found {
     /// The field's text.
     pub value: String,
@@ -15,7 +14,6 @@ pub struct Found {
 
 /// The part of a message that contains a field.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum FoundIn {
     /// In the body.

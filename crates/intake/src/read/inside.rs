@@ -82,18 +82,18 @@ pub(crate) fn scan_body(record: &mut Message, carried: Option<SqsBody<'_>>) {
     let Content::Body(body) = &record.body else { return };
     let carried = carried.filter(|it| it.text.value.as_bytes() == body.bytes);
     let Some(text) = carried.as_ref().map(|it| &*it.text.value).or_else(|| body.text()) else {
-        return record.warn(WarningCode::BODY_IS_NOT_UTF8, "body");
+        return record.warn(WarningCode::BodyIsNotUtf8, "body");
     };
     let has_replacements = text.contains('\u{fffd}');
     let has_lone_surrogate = body.loss == Some(Loss::LoneSurrogate);
     let inside = carried.and_then(|it| it.inside).unwrap_or_else(|| BodyScan::of(text));
     if has_lone_surrogate {
-        record.warn(WarningCode::LONE_SURROGATE, "body");
+        record.warn(WarningCode::LoneSurrogate, "body");
     } else if has_replacements {
-        record.warn(WarningCode::REPLACEMENT_CHARACTERS, "body");
+        record.warn(WarningCode::ReplacementCharacters, "body");
     }
     for path in inside.duplicate_paths {
-        record.warn(WarningCode::DUPLICATE_MEMBER, path);
+        record.warn(WarningCode::DuplicateMember, path);
     }
     let ranked = |mut list: Vec<(usize, usize, Found)>| {
         list.sort_by_index(|(first, second, _)| (*first, *second));
@@ -109,14 +109,14 @@ pub(crate) fn scan_body(record: &mut Message, carried: Option<SqsBody<'_>>) {
     let schemas = ranked(inside.schemas).map(|found| Schema::of(found, FoundIn::Body));
     record.schemas.splice(0..0, schemas);
     let created = record.clocks.created.as_ref();
-    if let Some(created) = created.filter(|_| record.system == System::SQS)
+    if let Some(created) = created.filter(|_| record.system == System::Sqs)
         && let Some(time) = inside
             .times
             .iter()
             .min_by_key(|it| it.earliest)
             .filter(|it| it.earliest + ONE_MINUTE < created.micros_since_epoch)
     {
-        record.warn(WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY, time.path.clone());
+        record.warn(WarningCode::SentAfterATimeInTheBody, time.path.clone());
     }
     record.body_times = inside.times;
     record.body_times.retain(|it| it.earliest >= MIN_PLAUSIBLE_TIME);

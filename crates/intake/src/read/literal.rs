@@ -11,11 +11,11 @@ use std::borrow::Cow;
 pub(crate) fn pieces(text: &str) -> Option<(Form, Vec<Piece<'_>>)> {
     let start = text.len() - text.trim_start().len();
     match value(text)? {
-        ReadErrorCode::SIDEKIQ_ENTRY => Some((Form::TextLines, entries(text)?)),
-        ReadErrorCode::PYTHON_VALUE
-        | ReadErrorCode::RUBY_VALUE
-        | ReadErrorCode::JAVASCRIPT_VALUE
-        | ReadErrorCode::ELIXIR_VALUE => {
+        ReadErrorCode::SidekiqEntry => Some((Form::TextLines, entries(text)?)),
+        ReadErrorCode::PythonValue
+        | ReadErrorCode::RubyValue
+        | ReadErrorCode::JavascriptValue
+        | ReadErrorCode::ElixirValue => {
             let json = json(&text[start..])?;
             let (form, pieces) = paste::split_json(&json);
             // Offsets in the converted JSON do not map back to the input, so each record gets the location of the whole literal.

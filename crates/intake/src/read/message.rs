@@ -9,9 +9,9 @@
 use crate::decide::body_time::BodyTime;
 use crate::decide::resend::NoCommand;
 use crate::read::attempts::{Count, Meaning};
-use crate::read::body::{BodyEncoding, Digest, Loss, standard_base64};
+use crate::read::body::{Body, BodyEncoding, Digest, Loss, standard_base64};
 use crate::read::failure::Failure;
-use crate::read::format::{Nature, System, VariantId};
+use crate::read::format::{Nature, System, Variant};
 use crate::read::found::{Found, FoundIn};
 use crate::read::inside;
 use crate::read::json::{Object, Scalar};
@@ -23,11 +23,9 @@ use crate::read::schema::Schema;
 use crate::read::time::{Time, Trap, Unit, read_time};
 use crate::read::veto::Veto;
 use crate::read::warning::{MessageWarning, WarningCode};
-use crate::{Decision, Passage, Piece, Resend};
+use crate::{Resend, Verdict};
 use serde::Serialize;
 use std::ops::Range;
-
-pub use crate::read::body::Body;
 
 /// The maximum number of warnings per code on one message. Crafted input could otherwise produce any number.
 const MAX_WARNINGS_PER_CODE: usize = 16;
@@ -46,7 +44,6 @@ pub(crate) const MIN_PLAUSIBLE_TIME: i64 = 946_684_800_000_000;
 /// It records what the export contains and where, and makes no redrive decision. A value that the export lacks is absent,
 /// never zero.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Message {
     /// The message's location in the export.
     pub place: Place,
@@ -54,7 +51,7 @@ pub struct Message {
     #[serde(rename = "format")]
     pub system: System,
     /// The queue type, transport or export tool within that system.
-    pub variant: VariantId,
+    pub variant: Variant,
     /// Whether the record is a message, a pointer to one, or other failure data.
     pub nature: Nature,
     /// Candidates for the business operation's ID (its idempotency key). The user selects one path per source.
@@ -64,10 +61,8 @@ pub struct Message {
     /// The message types that the message declares, with their versions if present.
     pub schemas: Vec<Schema>,
     /// The body, or why there is none.
-    #[cfg_attr(feature = "types", ts(as = "crate::Content"))]
     pub body: Content,
     /// The envelope around the body, if a redrive must send that instead.
-    #[cfg_attr(feature = "types", ts(as = "Option<crate::Body>"))]
     pub envelope: Option<Body>,
     /// The export's checksum of the envelope, or of the body if there is no envelope.
     pub declared_digest: Option<Digest>,
@@ -94,9 +89,6 @@ pub struct Message {
     /// When the queue's retention period started for this message.
     #[serde(skip)]
     pub(crate) kept_since: Option<Time>,
-    /// Whether excerpts omit the surrounding text, which may contain secrets.
-    #[serde(skip)]
-    pub(crate) is_shown_alone: bool,
     /// Whether the ordering key, like the body, may be either text or base64.
     #[serde(skip)]
     pub(crate) is_key_in_question: bool,
@@ -169,7 +161,6 @@ pub struct Place {
 /// The body, or why there is none.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Content {
     /// The body, which may be empty.
     Body(Body),
@@ -179,7 +170,6 @@ pub enum Content {
 
 /// Why a record has no body.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Absence {
     /// The value is null: a tombstone, which differs from an empty body.
@@ -194,7 +184,6 @@ pub enum Absence {
 
 /// The lifecycle timestamps of a message.
 #[derive(Clone, PartialEq, Eq, Default, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Clocks {
     /// When the message was first created or enqueued; the age counts from here.
     pub created: Option<Time>,
@@ -220,7 +209,7 @@ impl Place {
 
 impl Message {
     #[inline(never)] // A copy in every reader would enlarge the wasm module.
-    pub(crate) fn new(place: Place, system: System, variant: VariantId) -> Self {
+    pub(crate) fn new(place: Place, system: System, variant: Variant) -> Self {
         Message {
             place,
             system,
@@ -243,7 +232,6 @@ impl Message {
             expires_at: None,
             warnings: Vec::new(),
             kept_since: None,
-            is_shown_alone: false,
             is_key_in_question: false,
             as_read: None,
             along: None,
@@ -278,7 +266,7 @@ impl Message {
     ///
     /// Has no effect unless the body is ambiguous ([`Loss::TextOrBase64`]). A value that is not valid base64 stays unchanged, and
     /// such a body keeps its loss.
-    pub fn answer(&mut self, encoding: Option<BodyEncoding>) {
+    pub(crate) fn answer(&mut self, encoding: Option<BodyEncoding>) {
         if let Some(as_read) = self.as_read.take() {
             let AsRead { body, key, body_times, operations, schemas, warnings } = *as_read;
             self.body = Content::Body(body);
@@ -313,18 +301,8 @@ impl Message {
     ///
     /// # Errors
     /// A gate holds the message, or no command can send it unchanged.
-    pub fn resend(&self, decision: &Decision, file: &str) -> Result<Resend, NoCommand> {
-        crate::decide::resend::resend(self, decision, file)
-    }
-
-    /// The ranges of the export's `text` that fields were read from, in order and without overlap.
-    pub fn passages(&self, text: &str, decision: &Decision) -> Vec<Passage> {
-        crate::summary::excerpt::passages(text, self, decision)
-    }
-
-    /// The message's source text, split for highlighting. Long stretches are shortened.
-    pub fn excerpt(&self, text: &str, decision: &Decision) -> Vec<Piece> {
-        crate::summary::excerpt::excerpt(text, self, decision)
+    pub fn resend(&self, verdict: &Verdict, file: &str) -> Result<Resend, NoCommand> {
+        crate::decide::resend::resend(self, verdict, file)
     }
 
     /// Decodes an ambiguous ordering key as base64. It stays unchanged if it does not decode to UTF-8.
@@ -370,7 +348,7 @@ impl Message {
     ) -> Option<Time> {
         let scalar = object.scalar(name).filter(|scalar| !scalar.value.is_empty());
         if scalar.is_none() && object.get(name).is_some() {
-            self.warn(WarningCode::NOT_A_TIME, object.path_of(name));
+            self.warn(WarningCode::NotATime, object.path_of(name));
         }
         self.time_of(&scalar?, unit, trap)
     }
@@ -393,12 +371,12 @@ impl Message {
                     trap,
                 });
             }
-            self.warn(WarningCode::NOT_A_TIME, scalar.path.as_str());
+            self.warn(WarningCode::NotATime, scalar.path.as_str());
             return None;
         };
         let trap = match (declared, unit) {
             (Some(declared), unit) if declared != unit && (declared.is_epoch() || unit.is_epoch()) => {
-                self.warn(WarningCode::UNIT_IS_NOT_THE_DECLARED_ONE, scalar.path.as_str());
+                self.warn(WarningCode::UnitIsNotTheDeclaredOne, scalar.path.as_str());
                 Some(Trap::UnitIsNotTheDeclaredOne)
             }
             (_, Unit::DateWithoutZone) => trap.or(Some(Trap::NoZone)),
@@ -430,7 +408,7 @@ impl Message {
         let value = scalar.value.parse().ok().filter(|value| *value <= LARGEST);
         match value {
             Some(value) => self.attempts.push(Count { path: scalar.path.clone(), value, meaning, of }),
-            None => self.warn(WarningCode::NOT_A_COUNT, scalar.path.as_str()),
+            None => self.warn(WarningCode::NotACount, scalar.path.as_str()),
         }
         value
     }

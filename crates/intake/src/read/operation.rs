@@ -7,7 +7,6 @@ use serde::Serialize;
 
 /// A field that may hold the business operation's ID.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Candidate {
     /// The ID.
     pub value: String,
@@ -21,7 +20,6 @@ pub struct Candidate {
 
 /// Why a candidate may be unsuitable as an operation ID.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Doubt {
     /// A redriven message gets a new ID.

@@ -4,7 +4,6 @@ use serde::Serialize;
 
 /// One component of a message's origin, such as its queue or partition.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Origin {
     /// The kind of component.
     pub part: Part,
@@ -16,7 +15,6 @@ pub struct Origin {
 
 /// The kind of an [`Origin`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Part {
     /// A queue.

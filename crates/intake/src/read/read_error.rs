@@ -1,16 +1,15 @@
 //! Why no message could be read from an export.
 
 use crate::read::families::kafka;
-use crate::read::id::open_ids;
 use crate::read::source::Source;
 use crate::read::{inside, look, paste};
+use crate::string_enum::string_enum;
 use crate::{Broken, Flaw, System};
 use serde::Serialize;
 use std::fmt;
 
 /// An export without a readable message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ReadError {
     /// The cause.
@@ -21,44 +20,79 @@ pub struct ReadError {
     pub line: u32,
 }
 
-open_ids! {
+string_enum! {
     /// The cause of a [`ReadError`]. The `report` crate has a sentence and a next step for each.
-    ReadErrorCode {
-        EMPTY = "empty",
-        BLANK = "blank",
-        NOT_UTF8 = "not_utf8",
-        NOT_UTF16 = "not_utf16",
-        PICTURE = "picture",
-        ARCHIVE = "archive",
-        NO_RECORDS = "no_records",
-        NOT_JSON = "not_json",
-        BROKEN_JSON = "broken_json",
-        NOT_RECOGNIZED = "not_recognized",
-        SYSTEM_MISMATCH = "system_mismatch",
-        ENDS_TOO_EARLY = "ends_too_early",
-        BODY_ALONE = "body_alone",
-        SQS_TEXT = "sqs_text",
-        GCLOUD_TEXT = "gcloud_text",
-        RABBITMQADMIN_TEXT = "rabbitmqadmin_text",
-        LARAVEL_TABLE = "laravel_table",
-        SYMFONY_TABLE = "symfony_table",
-        DATABASE_TABLE = "database_table",
-        PYTHON_VALUE = "python_value",
-        SIDEKIQ_ENTRY = "sidekiq_entry",
-        RUBY_VALUE = "ruby_value",
-        JAVASCRIPT_VALUE = "javascript_value",
-        ELIXIR_VALUE = "elixir_value",
-        NATS_TEXT = "nats_text",
-        PHP_VALUE = "php_value",
-        LOG_LINE = "log_line",
-        STARTS_TOO_LATE = "starts_too_late",
-        TABLE = "table",
-        YAML = "yaml",
-        CSV = "csv",
-        KAFKA_FIELDS_NOT_APART = "kafka_fields_not_apart",
-        KAFKA_FIELDS_LABELLED = "kafka_fields_labelled",
-        KAFKA_RECORD_IN_A_LOG = "kafka_record_in_a_log",
-        KAFKA_VALUES_ONLY = "kafka_values_only",
+    ReadErrorCode::as_str {
+        /// The input is empty.
+        Empty = "empty",
+        /// The input contains only whitespace.
+        Blank = "blank",
+        /// The input has invalid UTF-8 at the offset.
+        NotUtf8 = "not_utf8",
+        /// The input was detected as UTF-16, but is invalid at the offset.
+        NotUtf16 = "not_utf16",
+        /// The input is an image.
+        Picture = "picture",
+        /// The input is a compressed archive.
+        Archive = "archive",
+        /// The export contains no messages.
+        NoRecords = "no_records",
+        /// The input is neither JSON nor a supported text format.
+        NotJson = "not_json",
+        /// The JSON has a syntax error at the offset, such as a trailing comma, `NaN` or a missing quote.
+        BrokenJson = "broken_json",
+        /// The system could not be detected.
+        NotRecognized = "not_recognized",
+        /// The input is not an export of the system that the user selected.
+        SystemMismatch = "system_mismatch",
+        /// The input is truncated.
+        EndsTooEarly = "ends_too_early",
+        /// The input is a message body without the broker's metadata.
+        BodyAlone = "body_alone",
+        /// SQS output of the AWS CLI or an SDK: YAML, text, a table or a printed object.
+        SqsText = "sqs_text",
+        /// Pub/Sub output of the Google Cloud CLI: YAML or a table.
+        GcloudText = "gcloud_text",
+        /// Table, list or line output of `rabbitmqadmin`.
+        RabbitmqadminText = "rabbitmqadmin_text",
+        /// Laravel's table of failed jobs, which has no payload.
+        LaravelTable = "laravel_table",
+        /// Symfony's list of failed messages, which has no body.
+        SymfonyTable = "symfony_table",
+        /// Database rows as psql or MySQL prints them.
+        DatabaseTable = "database_table",
+        /// A value as Python prints it.
+        PythonValue = "python_value",
+        /// A Sidekiq dead set entry as Ruby prints it.
+        SidekiqEntry = "sidekiq_entry",
+        /// A value as Ruby prints it.
+        RubyValue = "ruby_value",
+        /// A value as JavaScript's console prints it.
+        JavascriptValue = "javascript_value",
+        /// A value as Elixir prints it.
+        ElixirValue = "elixir_value",
+        /// Text output of the NATS CLI.
+        NatsText = "nats_text",
+        /// A value as PHP prints it.
+        PhpValue = "php_value",
+        /// A log line.
+        LogLine = "log_line",
+        /// JSON whose start is missing.
+        StartsTooLate = "starts_too_late",
+        /// A text table.
+        Table = "table",
+        /// YAML.
+        Yaml = "yaml",
+        /// CSV or TSV.
+        Csv = "csv",
+        /// Console consumer output whose fields are ambiguous, such as with a separator other than a tab.
+        KafkaFieldsNotApart = "kafka_fields_not_apart",
+        /// Labeled fields, from a custom kcat format string or kaf's human-readable output.
+        KafkaFieldsLabelled = "kafka_fields_labelled",
+        /// A record that an application printed to its log.
+        KafkaRecordInALog = "kafka_record_in_a_log",
+        /// Bodies without metadata, which is the console consumer's default output.
+        KafkaValuesOnly = "kafka_values_only",
     }
 }
 
@@ -82,25 +116,25 @@ impl ReadError {
     /// Finds the most specific cause, given the unreadable record that best represents the export.
     pub(crate) fn diagnose(source: &Source<'_>, broken: Option<Broken>, system: Option<System>) -> Self {
         let error = match (source.invalid_at, broken) {
-            (Some(offset), _) => Self::encoding(ReadErrorCode::NOT_UTF8, &source.text, offset),
+            (Some(offset), _) => Self::encoding(ReadErrorCode::NotUtf8, &source.text, offset),
             (None, Some(broken)) => Self::of_record(source, broken),
             // Comments alone do not show that the queue is empty.
             (None, None) if source.content().1.trim().is_empty() => {
-                return Self::new(ReadErrorCode::NOT_JSON);
+                return Self::new(ReadErrorCode::NotJson);
             }
-            (None, None) => return Self::new(ReadErrorCode::NO_RECORDS),
+            (None, None) => return Self::new(ReadErrorCode::NoRecords),
         };
         // The selected system only refines a generic cause.
         let system = match error.code {
-            ReadErrorCode::ENDS_TOO_EARLY | ReadErrorCode::BROKEN_JSON => return error,
-            ReadErrorCode::NOT_UTF8
-            | ReadErrorCode::NOT_JSON
-            | ReadErrorCode::NOT_RECOGNIZED
-            | ReadErrorCode::BODY_ALONE => system,
+            ReadErrorCode::EndsTooEarly | ReadErrorCode::BrokenJson => return error,
+            ReadErrorCode::NotUtf8
+            | ReadErrorCode::NotJson
+            | ReadErrorCode::NotRecognized
+            | ReadErrorCode::BodyAlone => system,
             _ => None,
         };
         let code = match kafka::unsupported_output(source.content().1, system).unwrap_or(error.code) {
-            ReadErrorCode::NOT_RECOGNIZED if system.is_some() => ReadErrorCode::SYSTEM_MISMATCH,
+            ReadErrorCode::NotRecognized if system.is_some() => ReadErrorCode::SystemMismatch,
             code => code,
         };
         ReadError { code, ..error }
@@ -114,14 +148,14 @@ impl ReadError {
             && look::value(rest).is_none()
             && let Some(mistake) = paste::mistake(rest)
         {
-            return Self::at(ReadErrorCode::BROKEN_JSON, text, text.len() - rest.len() + mistake);
+            return Self::at(ReadErrorCode::BrokenJson, text, text.len() - rest.len() + mistake);
         }
         let code = match flaw {
-            Flaw::EndsTooEarly => ReadErrorCode::ENDS_TOO_EARLY,
-            Flaw::NotJson | Flaw::NotAnObject => look::detect(content).unwrap_or(ReadErrorCode::NOT_JSON),
-            Flaw::NotRecognized if inside::is_body(rest) => ReadErrorCode::BODY_ALONE,
+            Flaw::EndsTooEarly => ReadErrorCode::EndsTooEarly,
+            Flaw::NotJson | Flaw::NotAnObject => look::detect(content).unwrap_or(ReadErrorCode::NotJson),
+            Flaw::NotRecognized if inside::is_body(rest) => ReadErrorCode::BodyAlone,
             Flaw::NotRecognized | Flaw::NotOfTheWantedFormat => {
-                look::value(content).unwrap_or(ReadErrorCode::NOT_RECOGNIZED)
+                look::value(content).unwrap_or(ReadErrorCode::NotRecognized)
             }
         };
         ReadError { code, offset: place.offset, line: place.line }

@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// The character encoding of an export.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Encoding {
     /// UTF-8.
@@ -20,7 +19,6 @@ pub enum Encoding {
 
 /// How the records of an export are laid out.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Form {
     /// One JSON object.
@@ -41,7 +39,6 @@ pub enum Form {
 
 /// A part of an export that could not be read as a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Broken {
     /// Its location in the export.
     pub place: Place,

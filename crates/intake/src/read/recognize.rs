@@ -68,7 +68,6 @@ impl<'a> Item<'a> {
 
 /// The kind of evidence that identified a system.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Mark {
     /// The record has the system's characteristic fields.
@@ -85,7 +84,6 @@ pub enum Mark {
 
 /// The system that a message was detected as.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Detection {
     /// The system.
@@ -98,7 +96,6 @@ pub struct Detection {
 
 /// The part of a message that identifies its system.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct DetectionReason {
     /// The kind of evidence.

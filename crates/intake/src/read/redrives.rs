@@ -7,7 +7,6 @@ use serde::Serialize;
 
 /// What is known about a message's earlier redrives. Ordinary retries are not redrives.
 #[derive(Clone, PartialEq, Eq, Default, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Redrives {
     /// The number of earlier redrives; absent if unknown, which is different from zero.
     pub known: Option<u64>,
@@ -17,7 +16,6 @@ pub struct Redrives {
 
 /// A sign of an earlier redrive.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RedriveSign {
     /// The kind of sign.
     pub sign: Sign,
@@ -29,7 +27,6 @@ pub struct RedriveSign {
 
 /// The kind of a [`RedriveSign`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Sign {
     /// The message has a header that ServiceControl adds when it retries a message.

@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// A message's type or schema name.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Schema {
     /// The field's text.
     pub value: String,

@@ -16,18 +16,18 @@ pub(crate) struct Source<'a> {
 impl<'a> Source<'a> {
     pub(crate) fn decode(bytes: &'a [u8]) -> Result<Self, ReadError> {
         let decoded = match bytes {
-            [] => Err(ReadErrorCode::EMPTY),
+            [] => Err(ReadErrorCode::Empty),
             [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] | [b'G', b'I', b'F', b'8', ..] => {
-                Err(ReadErrorCode::PICTURE)
+                Err(ReadErrorCode::Picture)
             }
-            [b'P', b'K', 3, 4, ..] | [0x1f, 0x8b, ..] => Err(ReadErrorCode::ARCHIVE),
+            [b'P', b'K', 3, 4, ..] | [0x1f, 0x8b, ..] => Err(ReadErrorCode::Archive),
             _ => Ok(scanner::decode(bytes)),
         }
         .map_err(ReadError::new)?;
         if let Some(offset) = decoded.invalid_at
             && decoded.encoding != scanner::Encoding::Utf8
         {
-            return Err(ReadError::encoding(ReadErrorCode::NOT_UTF16, &decoded.text, offset));
+            return Err(ReadError::encoding(ReadErrorCode::NotUtf16, &decoded.text, offset));
         }
         Ok(Source {
             encoding: encoding(&decoded),
@@ -35,21 +35,6 @@ impl<'a> Source<'a> {
             invalid_at: decoded.invalid_at,
             is_fenced: false,
         })
-    }
-
-    /// Decodes owned bytes, without copying them if they are plain UTF-8.
-    pub(crate) fn from_vec(bytes: Vec<u8>) -> Result<Source<'static>, ReadError> {
-        /// Enough of the input to detect its encoding.
-        const HEAD: usize = 4096;
-        let is_utf8 =
-            Source::decode(&bytes[..bytes.len().min(HEAD)]).is_ok_and(|head| head.encoding == Encoding::Utf8);
-        match String::from_utf8(bytes) {
-            Ok(text) if is_utf8 => {
-                Ok(Source { text: text.into(), encoding: Encoding::Utf8, invalid_at: None, is_fenced: false })
-            }
-            Ok(text) => Source::decode(text.as_bytes()).map(Source::into_owned),
-            Err(error) => Source::decode(error.as_bytes()).map(Source::into_owned),
-        }
     }
 
     pub(crate) fn into_owned(self) -> Source<'static> {
@@ -85,7 +70,7 @@ impl<'a> Source<'a> {
     }
 }
 
-pub(crate) fn encoding(decoded: &Decoded<'_>) -> Encoding {
+fn encoding(decoded: &Decoded<'_>) -> Encoding {
     match decoded.encoding {
         scanner::Encoding::Utf16Le => Encoding::Utf16LittleEndian,
         scanner::Encoding::Utf16Be => Encoding::Utf16BigEndian,

@@ -10,7 +10,6 @@ const MAX_MICROS: i64 = (1 << 53) - 1;
 
 /// A timestamp from an export.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Time {
     /// Microseconds since 1970-01-01T00:00:00Z, rounded down; at least 0 and below 2^53.
     pub micros_since_epoch: i64,
@@ -24,7 +23,6 @@ pub struct Time {
 
 /// The format of a timestamp. The unit of a Unix timestamp is inferred from its magnitude.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Unit {
     /// Seconds since the Unix epoch.
@@ -53,7 +51,6 @@ impl Unit {
 
 /// A caveat on a timestamp: why it may not mean what its field name suggests.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Trap {
     /// The value's unit differs from the one that the system documents.

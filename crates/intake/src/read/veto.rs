@@ -33,7 +33,7 @@ impl Message {
     /// Records that a field, if present, shows that the job was cancelled on purpose.
     pub(crate) fn cancelled(&mut self, field: Option<Found>) {
         if let Some(field) = &field {
-            self.warn(WarningCode::JOB_CANCELLED, field.path.as_str());
+            self.warn(WarningCode::JobCancelled, field.path.as_str());
         }
         self.not_dead(field);
     }

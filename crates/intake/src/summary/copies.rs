@@ -2,7 +2,8 @@
 
 use crate::decide::attributes;
 use crate::decide::identity::{is_per_publish, operation_of};
-use crate::{Analysis, EqualPayloads, Notice, Reason, Row, Sibling, Verdict};
+use crate::decide::siblings::Sibling;
+use crate::{Analysis, EqualPayloads, Notice, Reason, Row};
 use lifecycle::{Gate, REDRIVE_GATES};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,29 +58,6 @@ fn first_few<T>(items: &[T], text: impl Fn(&T) -> String) -> Vec<String> {
     listed
 }
 
-/// The sets whose copies the terms hold.
-pub fn held_sets<'a>(analysis: &'a Analysis<'_>) -> &'a [EqualPayloads] {
-    &analysis.results.held_sets
-}
-
-/// Whether the message must not be sent once another that it may be a copy of has been.
-pub fn checks_copies(verdict: &Verdict) -> bool {
-    verdict.checks_copies
-}
-
-/// Whether the operation ID of the row at `index` is new in each publish.
-pub fn has_per_publish_id(analysis: &Analysis<'_>, index: usize) -> bool {
-    analysis.reread(index).is_some_and(|(message, _)| {
-        operation_of(&message, analysis.policy()).is_some_and(|id| is_per_publish(&message, &id))
-    })
-}
-
-/// The producer's headers and attributes in the row at `index`, by path.
-pub fn attributes(analysis: &Analysis<'_>, index: usize) -> BTreeMap<String, String> {
-    let Some((message, export)) = analysis.reread(index) else { return BTreeMap::new() };
-    attributes::of(&message, export).values
-}
-
 /// The originals that wait for an answer about their copies, and those copies, by row index.
 #[derive(Default)]
 pub struct BlockingCopies {
@@ -89,17 +67,37 @@ pub struct BlockingCopies {
     pub copies: BTreeSet<usize>,
 }
 
-/// Finds the held copies that must be asked about before their originals can be sent.
-pub fn blocking_copies(analysis: &Analysis<'_>) -> BlockingCopies {
-    let rows = analysis.rows();
-    let mut blocking = BlockingCopies::default();
-    for set in &analysis.results.doubtful_sets {
-        if let Some(original) = set.iter().find(|at| is_held_only_by_a_copy(&rows[**at])) {
-            blocking.originals.insert(*original);
-            blocking.copies.extend(set.iter().filter(|at| is_copy_without_stated_effect(&rows[**at])));
-        }
+impl Analysis<'_> {
+    /// The sets whose copies the terms hold.
+    pub fn held_sets(&self) -> &[EqualPayloads] {
+        &self.results.held_sets
     }
-    blocking
+
+    /// Whether the operation ID of the row at `index` is new in each publish.
+    pub fn has_per_publish_id(&self, index: usize) -> bool {
+        self.reread(index).is_some_and(|(message, _)| {
+            operation_of(&message, self.policy()).is_some_and(|id| is_per_publish(&message, &id))
+        })
+    }
+
+    /// The producer's headers and attributes in the row at `index`, by path.
+    pub fn attributes(&self, index: usize) -> BTreeMap<String, String> {
+        let Some((message, export)) = self.reread(index) else { return BTreeMap::new() };
+        attributes::of(&message, export).values
+    }
+
+    /// Finds the held copies that must be asked about before their originals can be sent.
+    pub fn blocking_copies(&self) -> BlockingCopies {
+        let rows = self.rows();
+        let mut blocking = BlockingCopies::default();
+        for set in &self.results.doubtful_sets {
+            if let Some(original) = set.iter().find(|at| is_held_only_by_a_copy(&rows[**at])) {
+                blocking.originals.insert(*original);
+                blocking.copies.extend(set.iter().filter(|at| is_copy_without_stated_effect(&rows[**at])));
+            }
+        }
+        blocking
+    }
 }
 
 /// Whether a copy's side effect is unknown, and every other gate passes or only waits for an answer.

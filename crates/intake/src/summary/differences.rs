@@ -15,11 +15,12 @@ const MAX_PATHS: usize = 500;
 const MAX_FIELDS: usize = 40;
 
 /// The fields whose values differ within a set of messages.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct Differences {
     /// The fields with several kinds of value, those with the fewest first.
     pub fields: Vec<DifferingField>,
+    /// The paths of the fields that differ only in IDs, times and counters.
+    pub masked: Vec<String>,
     /// The paths of the other fields that differ.
     pub omitted: Vec<String>,
     /// How many bodies are not JSON.
@@ -28,46 +29,30 @@ pub struct Differences {
     pub is_incomplete: bool,
 }
 
-/// What differs within a set of messages, by kind. Each listed value is an example of its kind.
-#[doc(hidden)]
-#[derive(Clone, Debug, Default)]
-pub struct Comparison {
-    pub differences: Differences,
-    /// The paths of the fields that differ only in IDs, times and counters.
-    pub masked: Vec<String>,
-    /// By path, and then by the kind's sample.
-    patterns: BTreeMap<String, BTreeMap<usize, String>>,
-}
-
-impl Comparison {
-    /// What the values of one kind have in common, if there are several.
-    pub fn pattern(&self, field: &DifferingField, kind: &CountedValue) -> Option<&str> {
-        self.patterns.get(&field.path)?.get(&kind.sample).map(String::as_str)
-    }
-}
-
-/// A path, and each of its values, the most common first.
-#[doc(hidden)]
+/// A field that has several kinds of value.
 #[derive(Clone, Debug)]
 pub struct DifferingField {
+    /// Its path, as a rule would name it.
     pub path: String,
+    /// Each kind, the most common first.
     pub values: Vec<CountedValue>,
 }
 
-#[doc(hidden)]
+/// One kind of value of a field.
 #[derive(Clone, Debug)]
 pub struct CountedValue {
-    /// `None` if the field is missing, null or empty.
+    /// An example of the kind; `None` if the field is missing, null or empty.
     pub value: Option<String>,
+    /// What the kind's values have in common, if there are several.
+    pub pattern: Option<String>,
+    /// How many messages have it.
     pub count: usize,
     /// The row index of the first message that has it.
     pub sample: usize,
 }
 
 /// The messages that have one kind of value at a path.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Subgroup {
     /// Their exact values, by which a rule selects them.
     pub values: BTreeSet<Option<String>>,
@@ -86,16 +71,7 @@ impl DifferingField {
 
 impl Analysis<'_> {
     /// Compares the error, original routing key, headers, attributes and body of the messages at these row indexes, in one pass.
-    #[doc(hidden)]
-    pub fn compare(&self, members: &[usize]) -> Comparison {
-        self.compare_with(members, |path| Some(Mask::new(path, [])))
-    }
-
-    pub(crate) fn compare_exactly(&self, members: &[usize]) -> Differences {
-        self.compare_with(members, |_| None).differences
-    }
-
-    fn compare_with(&self, members: &[usize], mask: fn(&str) -> Option<Mask>) -> Comparison {
+    pub fn compare(&self, members: &[usize]) -> Differences {
         let (mut differences, mut tallies) = (Differences::default(), BTreeMap::<String, KindCounter>::new());
         let own_id = self.policy().operation.as_deref();
         let derived = ["error", ORIGINAL_ROUTING_KEY].map(Path::of_message);
@@ -104,7 +80,7 @@ impl Analysis<'_> {
             let fields = self.settings.fields(&message, export);
             let mut count = |path: &str, value: &str| {
                 if !tallies.contains_key(path) && tallies.len() < MAX_PATHS {
-                    tallies.insert(path.to_owned(), KindCounter::new(mask(path)));
+                    tallies.insert(path.to_owned(), KindCounter::new(Mask::new(path, [])));
                 }
                 match tallies.get_mut(path) {
                     Some(tally) => tally.add(value, position, index),
@@ -135,26 +111,21 @@ impl Analysis<'_> {
             differences.is_incomplete |= parts.iter().flatten().any(|it| it.is_incomplete);
             differences.unparsed += usize::from(body.is_none() && message.body().is_some());
         }
-        let (mut masked, mut patterns) = (Vec::new(), BTreeMap::new());
         for (path, tally) in tallies {
-            let own = tally.patterns();
             match tally.finish(members) {
-                Some(values) if values.len() == 1 => masked.extend((!own.is_empty()).then_some(path)),
-                Some(values) => {
-                    patterns.insert(path.clone(), own);
-                    differences.fields.push(DifferingField { path, values });
-                }
+                Some(values) if values.len() > 1 => differences.fields.push(DifferingField { path, values }),
+                Some(values) if values.iter().any(|it| it.pattern.is_some()) => differences.masked.push(path),
+                Some(_) => {}
                 None => differences.omitted.push(path),
             }
         }
         differences.fields.sort_by_index(|it| it.values.len());
         let excess = differences.fields.split_off(differences.fields.len().min(MAX_FIELDS));
         differences.omitted.extend(excess.into_iter().map(|it| it.path));
-        Comparison { differences, masked, patterns }
+        differences
     }
 
     /// Splits the messages at these row indexes by their kind at `path`, or else by their exact value.
-    #[doc(hidden)]
     pub fn split(&self, members: &[usize], path: &str, by_kind: bool) -> Vec<Subgroup> {
         let values: Vec<_> = members.iter().map(|index| self.value_at(*index, path)).collect();
         let mask = by_kind.then(|| Mask::new(path, values.iter().flatten().map(String::as_str)));
@@ -171,7 +142,6 @@ impl Analysis<'_> {
     }
 
     /// The value that a rule would compare at `path`, for the message at this row index.
-    #[doc(hidden)]
     pub fn value_at(&self, index: usize, path: &str) -> Option<String> {
         let (message, export) = self.reread(index)?;
         match self.settings.fields(&message, export).get(&Path::of_message(path)) {

@@ -29,8 +29,7 @@ struct Kind {
 }
 
 pub(super) struct KindCounter {
-    /// Without one, each value is a kind of its own.
-    mask: Option<Mask>,
+    mask: Mask,
     /// Each kind by the hash of its masked value.
     kinds: BTreeMap<u64, Kind>,
     /// How many messages have a value.
@@ -44,7 +43,7 @@ fn hash(text: &str) -> u64 {
 }
 
 impl KindCounter {
-    pub(super) fn new(mask: Option<Mask>) -> Self {
+    pub(super) fn new(mask: Mask) -> Self {
         KindCounter { mask, kinds: BTreeMap::new(), present: 0, leading: 0 }
     }
 
@@ -62,15 +61,15 @@ impl KindCounter {
             kind.count += 1;
             return;
         }
-        if self.mask.as_mut().is_some_and(|it| it.observe(value)) {
+        if self.mask.observe(value) {
             for (key, kind) in std::mem::take(&mut self.kinds) {
-                self.insert(if kind.is_whole { hash(&self.masked(&kind.example)) } else { key }, kind);
+                self.insert(if kind.is_whole { hash(&self.mask.apply(&kind.example)) } else { key }, kind);
             }
         }
         let example = value[..value.floor_char_boundary(MAX_BYTES)].to_owned();
         let is_whole = example.len() == value.len();
         let kind = Kind { example, is_whole, has_other_values: false, count: 1, sample: index };
-        self.insert(hash(&self.masked(value)), kind);
+        self.insert(hash(&self.mask.apply(value)), kind);
     }
 
     fn insert(&mut self, key: u64, kind: Kind) {
@@ -87,20 +86,14 @@ impl KindCounter {
         }
     }
 
-    fn masked(&self, value: &str) -> String {
-        self.mask.as_ref().map_or_else(|| value.to_owned(), |mask| mask.apply(value))
-    }
-
-    /// The pattern of each kind that has several values, by its sample.
-    pub(super) fn patterns(&self) -> BTreeMap<usize, String> {
-        let varied = self.kinds.values().filter(|it| it.has_other_values);
-        varied.map(|it| (it.sample, self.masked(&it.example))).collect()
-    }
-
     /// The kinds, the most common first; `None` if there are too many to list.
     pub(super) fn finish(self, members: &[usize]) -> Option<Vec<CountedValue>> {
-        let counted =
-            |kind: Kind| CountedValue { value: Some(kind.example), count: kind.count, sample: kind.sample };
+        let counted = |kind: Kind| CountedValue {
+            pattern: kind.has_other_values.then(|| self.mask.apply(&kind.example)),
+            value: Some(kind.example),
+            count: kind.count,
+            sample: kind.sample,
+        };
         let is_name = |it: &&Kind| !it.example.contains(|it: char| it.is_ascii_digit() || " @".contains(it));
         let (kinds, names) = (self.kinds.len(), self.kinds.values().filter(is_name).count());
         if kinds > MAX_LISTED || kinds > FEW_KINDS && kinds * 2 > self.present && names * 2 < kinds {
@@ -108,7 +101,12 @@ impl KindCounter {
         }
         let mut values: Vec<_> = self.kinds.into_values().map(counted).collect();
         if let Some(&sample) = members.get(self.leading) {
-            values.push(CountedValue { value: None, count: members.len() - self.present, sample });
+            values.push(CountedValue {
+                value: None,
+                pattern: None,
+                count: members.len() - self.present,
+                sample,
+            });
         }
         values.sort_by_index(|it| (Reverse(it.count), it.value.is_none(), it.sample));
         Some(values)

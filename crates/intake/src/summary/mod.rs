@@ -1,10 +1,8 @@
-//! Views of a whole analysis: groups, counts, excerpts and tool calls.
+//! Views of a whole analysis: groups, counts, differences and tool calls.
 
-pub(crate) mod batch;
 pub(crate) mod copies;
 pub(crate) mod set_differences;
 pub(crate) mod differences;
-pub(crate) mod excerpt;
 pub(crate) mod grouping;
 pub(crate) mod held;
 mod kinds;

@@ -6,7 +6,6 @@ use crate::decide::publishes::EqualPayloads;
 use crate::evidence::path::{body_paths, in_json};
 use crate::evidence::terms::EXPECT_UNMATCHED;
 use crate::sort::SortByIndex as _;
-use crate::summary::batch::most_common;
 use crate::summary::grouping::GroupKey;
 use crate::{
     Analysis, BlockedGroup, Cause, Effect, FirstDeletion, GroupValue, JoinSummary, Question, Reason, Row,
@@ -219,13 +218,11 @@ impl Analysis<'_> {
     }
 
     /// The sets of messages that may be one operation although their IDs differ.
-    #[doc(hidden)]
     pub fn equal_payloads(&self) -> &[EqualPayloads] {
         &self.results.equal_payloads
     }
 
     /// The paths that may identify an operation, the likeliest first.
-    #[doc(hidden)]
     pub fn operation_candidates(&self) -> Vec<String> {
         let likely = self.results.likeliest(&|_| true).map(str::to_owned);
         let offered =
@@ -322,8 +319,15 @@ fn count(outcomes: &[Outcome], cause: Cause) -> usize {
     outcomes.iter().filter(|it| it.cause == cause).map(|it| it.count).sum()
 }
 
+/// The distinct values with their counts, the most common first.
 fn counted<T: Ord + Into<U>, U>(values: impl Iterator<Item = T>) -> Vec<(U, usize)> {
-    most_common(values).into_iter().map(|(value, count)| (value.into(), count as usize)).collect()
+    let mut counts = BTreeMap::new();
+    for value in values {
+        *counts.entry(value).or_default() += 1;
+    }
+    let mut counts: Vec<_> = counts.into_iter().map(|(value, count)| (value.into(), count)).collect();
+    counts.sort_by_index(|(_, count)| Reverse(*count));
+    counts
 }
 
 fn unanimous<T: PartialEq>(mut values: impl Iterator<Item = Option<T>>) -> Option<T> {
@@ -332,17 +336,10 @@ fn unanimous<T: PartialEq>(mut values: impl Iterator<Item = Option<T>>) -> Optio
 
 fn questions(rows: &[Row]) -> Vec<OpenQuestion> {
     let mut counts = BTreeMap::new();
-    for (question, reason) in rows.iter().flat_map(Row::questions) {
-        // `Question` cannot gain variants, so these two reasons reuse existing questions with a different term.
-        let term = match reason {
-            Reason::IndependenceUnknown => Some("independent-queues"),
-            Reason::UnmatchedInput => Some(EXPECT_UNMATCHED),
-            _ => None,
-        };
-        *counts.entry((question == Question::Approval, question, term)).or_default() += 1;
+    for question in rows.iter().flat_map(Row::questions) {
+        *counts.entry((question == Question::Approval, question)).or_default() += 1;
     }
-    let lacks_schema =
-        |row: &Row| row.schema().is_none() && row.questions().any(|(it, _)| it == Question::Schema);
+    let lacks_schema = |row: &Row| row.schema().is_none() && row.questions().any(|it| it == Question::Schema);
     let term = |question| match question {
         Question::Dead => "dead",
         Question::Approval => "approved",
@@ -350,9 +347,11 @@ fn questions(rows: &[Row]) -> Vec<OpenQuestion> {
         Question::Schema if rows.iter().any(lacks_schema) => "schema-supported",
         Question::Schema => "supports",
         Question::Effect => "effect",
+        Question::Unmatched => EXPECT_UNMATCHED,
         Question::Creation => "created",
         Question::TimeToLive => "ttl",
         Question::Operation => "operation",
+        Question::Independence => "independent-queues",
         Question::Encoding => "encoding",
         Question::Original => "unedited",
         Question::Redrives => "redrives",
@@ -360,10 +359,6 @@ fn questions(rows: &[Row]) -> Vec<OpenQuestion> {
     };
     counts
         .into_iter()
-        .map(|((_, question, own), count)| OpenQuestion {
-            question,
-            term: own.unwrap_or_else(|| term(question)),
-            count,
-        })
+        .map(|((_, question), count)| OpenQuestion { question, term: term(question), count })
         .collect()
 }

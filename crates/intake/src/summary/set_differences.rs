@@ -33,23 +33,25 @@ pub struct SetField {
 /// One place in each message; `None` where a message lacks it.
 type Nodes<'a> = Vec<Option<Node<'a>>>;
 
-/// Compares the rows at these indexes.
-pub fn differences(analysis: &Analysis<'_>, rows: &[usize]) -> SetDifferences {
-    let Some(read) = rows.iter().map(|row| analysis.reread(*row)).collect::<Option<Vec<_>>>() else {
-        return SetDifferences { fields: Vec::new(), is_incomplete: true };
-    };
-    let bodies: Vec<_> = read.iter().map(|(message, _)| message.body()).collect();
-    let envelopes: Vec<_> = read.iter().map(|(message, _)| message.envelope.as_ref()).collect();
-    let records: Vec<_> =
-        read.iter().map(|(message, export)| Some(message.place.text_in(export).as_bytes())).collect();
+impl Analysis<'_> {
+    /// Compares the rows at these indexes.
+    pub fn compare_copies(&self, rows: &[usize]) -> SetDifferences {
+        let Some(read) = rows.iter().map(|row| self.reread(*row)).collect::<Option<Vec<_>>>() else {
+            return SetDifferences { fields: Vec::new(), is_incomplete: true };
+        };
+        let bodies: Vec<_> = read.iter().map(|(message, _)| message.body()).collect();
+        let envelopes: Vec<_> = read.iter().map(|(message, _)| message.envelope.as_ref()).collect();
+        let records: Vec<_> =
+            read.iter().map(|(message, export)| Some(message.place.text_in(export).as_bytes())).collect();
 
-    let containers = bodies.iter().chain(&envelopes).flatten().map(|it| it.path.as_str()).collect();
-    let mut walk = Walk { containers, found: SetDifferences::default() };
-    walk.compare_documents("body", &bytes_of(&bodies));
-    walk.compare_documents(ENVELOPE_ROOT, &bytes_of(&envelopes));
-    walk.compare_documents("", &records);
-    walk.found.fields.sort_by_index(|it| it.role);
-    walk.found
+        let containers = bodies.iter().chain(&envelopes).flatten().map(|it| it.path.as_str()).collect();
+        let mut walk = Walk { containers, found: SetDifferences::default() };
+        walk.compare_documents("body", &bytes_of(&bodies));
+        walk.compare_documents(ENVELOPE_ROOT, &bytes_of(&envelopes));
+        walk.compare_documents("", &records);
+        walk.found.fields.sort_by_index(|it| it.role);
+        walk.found
+    }
 }
 
 fn bytes_of<'a>(bodies: &[Option<&'a Body>]) -> Vec<Option<&'a [u8]>> {

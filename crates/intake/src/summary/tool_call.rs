@@ -8,7 +8,6 @@ use std::collections::BTreeMap;
 
 /// What an export shows of a tool call's outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum CallOutcome {
@@ -41,7 +40,6 @@ impl CallOutcome {
 
 /// One tool call of an agent run. Its text is not redacted.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ToolCall {
     /// Its message number, from 1.
@@ -77,7 +75,7 @@ impl ToolCall {
             thread: origin(Part::Workflow),
             repeats: None,
             unknown_effect: outcome.has_unknown_effect(),
-            approved_by_name: message.warnings.iter().any(|it| it.code == WarningCode::APPROVED_BY_NAME),
+            approved_by_name: message.warnings.iter().any(|it| it.code == WarningCode::ApprovedByName),
         })
     }
 }

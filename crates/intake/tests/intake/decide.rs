@@ -1,7 +1,7 @@
 //! Tests which gate holds a message and why. Each case is a kind of mistake reported from real redrives.
 
 use crate::reading::{details, read};
-use intake::{Basis, BodyEncoding, Ledger, Options, Policy, Said, Statement, Verdict, Why};
+use intake::{Basis, BodyEncoding, Ledger, Options, Policy, Reason, Said, Statement, Verdict};
 use lifecycle::Gate;
 use sha2::{Digest as _, Sha256};
 use std::fmt::Write as _;
@@ -64,25 +64,22 @@ fn decided(paste: &str, policy: &Policy, said: &Statement, ledger: &str) -> Vec<
     assert!(bad.is_empty(), "{bad:?}");
     let mut options = Options::default();
     (options.policy, options.statement, options.ledger) = (policy.clone(), said.clone(), Some(ledger));
-    for (term, value) in [("independent-queues", "yes"), ("who", "on call"), ("source", "TICKET-1")] {
-        options.terms.set(term, value).unwrap();
-    }
     let details = details(paste.as_bytes(), &options);
     assert!(!details.is_empty(), "{paste}");
     details.into_iter().map(|it| it.verdict).collect()
 }
 
 /// The gate that holds the export's only record, and why.
-fn held(paste: &str, policy: &Policy, said: &Statement, ledger: &str) -> Option<(Gate, Why)> {
+fn held(paste: &str, policy: &Policy, said: &Statement, ledger: &str) -> Option<(Gate, Reason)> {
     let decisions = decided(paste, policy, said, ledger);
     assert_eq!(decisions.len(), 1);
     stop(&decisions[0])
 }
 
-fn stop(decision: &Verdict) -> Option<(Gate, Why)> {
+fn stop(decision: &Verdict) -> Option<(Gate, Reason)> {
     let judged = decision.gates.iter().find(|judged| judged.status == lifecycle::Verdict::Stopped);
     assert_eq!(judged.map(|judged| judged.gate), decision.stopped);
-    judged.map(|judged| (judged.gate, judged.reason.into()))
+    judged.map(|judged| (judged.gate, judged.reason))
 }
 
 fn with_body(mut statement: Statement, body: &str) -> Statement {
@@ -100,21 +97,21 @@ fn a_record_passes_with_all_facts_and_is_held_if_any_is_missing() {
         change(&mut statement);
         held(&paste, &policy, &statement, "")
     };
-    assert_eq!(without(&|it| it.approved = None), Some((Gate::Approval, Why::ApprovalUnknown)));
-    assert_eq!(without(&|it| it.approved = said(false)), Some((Gate::Approval, Why::NotApproved)));
-    assert_eq!(without(&|it| it.fixed = None), Some((Gate::Remediation, Why::FixUnknown)));
-    assert_eq!(without(&|it| it.effect_known = None), Some((Gate::KnownEffect, Why::EffectUnknown)));
-    assert_eq!(without(&|it| it.original_sha256 = None), Some((Gate::Body, Why::OriginalUnknown)));
-    assert_eq!(without(&|it| it.redrives = None), Some((Gate::RedriveBudget, Why::RedrivesUnknown)));
+    assert_eq!(without(&|it| it.approved = None), Some((Gate::Approval, Reason::ApprovalUnknown)));
+    assert_eq!(without(&|it| it.approved = said(false)), Some((Gate::Approval, Reason::NotApproved)));
+    assert_eq!(without(&|it| it.fixed = None), Some((Gate::Remediation, Reason::FixUnknown)));
+    assert_eq!(without(&|it| it.effect_known = None), Some((Gate::KnownEffect, Reason::EffectUnknown)));
+    assert_eq!(without(&|it| it.original_sha256 = None), Some((Gate::Body, Reason::OriginalUnknown)));
+    assert_eq!(without(&|it| it.redrives = None), Some((Gate::RedriveBudget, Reason::RedrivesUnknown)));
     let without = |change: &dyn Fn(&mut Policy)| {
         let mut policy = policy.clone();
         change(&mut policy);
         held(&paste, &policy, &whole, "")
     };
-    assert_eq!(without(&|it| it.ttl_seconds = None), Some((Gate::Age, Why::TtlUnknown)));
-    assert_eq!(without(&|it| it.supported.clear()), Some((Gate::Remediation, Why::SupportUnknown)));
-    assert_eq!(without(&|it| it.operation = None), Some((Gate::Identity, Why::IdNotChosen)));
-    assert_eq!(without(&|it| it.redrive_budget = None), Some((Gate::RedriveBudget, Why::BudgetUnknown)));
+    assert_eq!(without(&|it| it.ttl_seconds = None), Some((Gate::Age, Reason::TtlUnknown)));
+    assert_eq!(without(&|it| it.supported.clear()), Some((Gate::Remediation, Reason::SupportUnknown)));
+    assert_eq!(without(&|it| it.operation = None), Some((Gate::Identity, Reason::IdNotChosen)));
+    assert_eq!(without(&|it| it.redrive_budget = None), Some((Gate::RedriveBudget, Reason::BudgetUnknown)));
 }
 
 #[test]
@@ -128,19 +125,19 @@ fn an_ambiguous_body_is_exact_once_its_encoding_is_stated() {
         held(paste, &policy, &with_body(said.clone(), body), "")
     };
     for body in ["pay-1", "cGF5LTE="] {
-        assert_eq!(held(None, body), Some((Gate::Body, Why::TextOrBase64)));
+        assert_eq!(held(None, body), Some((Gate::Body, Reason::TextOrBase64)));
     }
     assert_eq!(held(Some(BodyEncoding::Base64), "pay-1"), None);
-    assert_eq!(held(Some(BodyEncoding::Base64), "cGF5LTE="), Some((Gate::Body, Why::BodyIsAnother)));
+    assert_eq!(held(Some(BodyEncoding::Base64), "cGF5LTE="), Some((Gate::Body, Reason::BodyIsAnother)));
     assert_eq!(held(Some(BodyEncoding::Text), "cGF5LTE="), None);
-    assert_eq!(held(Some(BodyEncoding::Text), "pay-1"), Some((Gate::Body, Why::BodyIsAnother)));
+    assert_eq!(held(Some(BodyEncoding::Text), "pay-1"), Some((Gate::Body, Reason::BodyIsAnother)));
 }
 
 #[test]
 fn without_statements_the_first_unknown_gate_holds_the_record() {
     let bare =
         decided(&sqs("m-1", BODY), &Policy { now: NOW, ..Policy::default() }, &Statement::default(), "");
-    assert_eq!(stop(&bare[0]), Some((Gate::Approval, Why::ApprovalUnknown)));
+    assert_eq!(stop(&bare[0]), Some((Gate::Approval, Reason::ApprovalUnknown)));
     // Evidence from the export cites its field. A fact without evidence is unknown.
     let of = |gate: Gate| bare[0].gates.iter().find(|judged| judged.gate == gate).unwrap();
     assert_eq!((of(Gate::Quarantined).basis, of(Gate::Quarantined).passes), (Basis::Shown, Some(true)));
@@ -157,12 +154,12 @@ fn a_message_not_known_to_be_dead_lettered_is_held_at_the_first_gate() {
     let resolved = Statement { dead: said(false), ..whole.clone() };
     assert_eq!(
         held(&sqs("m-1", BODY), &policy("body.operation_id"), &resolved, ""),
-        Some((Gate::Quarantined, Why::NotDead))
+        Some((Gate::Quarantined, Reason::NotDead))
     );
     let nowhere = Statement { dead: None, ..whole };
     assert_eq!(
         held(r#"{"Messages":[{"MessageId":"m","Body":"{}"}]}"#, &policy("body.id"), &nowhere, ""),
-        Some((Gate::Quarantined, Why::NotSaidToBeDead))
+        Some((Gate::Quarantined, Reason::NotSaidToBeDead))
     );
 }
 
@@ -172,12 +169,12 @@ fn the_age_gate_checks_the_ttl_and_the_producers_expiry() {
     let hour = |ttl| Policy { ttl_seconds: Some(ttl), ..policy("body.operation_id") };
     assert_eq!(held(&sqs("m-1", BODY), &hour(3_601), &whole, ""), None);
     // The age must be strictly below the TTL.
-    assert_eq!(held(&sqs("m-1", BODY), &hour(3_600), &whole, ""), Some((Gate::Age, Why::TooOld)));
+    assert_eq!(held(&sqs("m-1", BODY), &hour(3_600), &whole, ""), Some((Gate::Age, Reason::TooOld)));
     let bare = format!(
         r#"{{"MessageId":"m","Body":{},"Attributes":{{"DeadLetterQueueSourceArn":"a:b:payments"}}}}"#,
         serde_json::to_string(BODY).unwrap()
     );
-    assert_eq!(held(&bare, &hour(3_600), &whole, ""), Some((Gate::Age, Why::CreationUnknown)));
+    assert_eq!(held(&bare, &hour(3_600), &whole, ""), Some((Gate::Age, Reason::CreationUnknown)));
     // A Celery worker discards a task after the producer's `expires` time.
     let celery = |expires: &str| {
         format!(
@@ -194,7 +191,7 @@ fn the_age_gate_checks_the_ttl_and_the_producers_expiry() {
     ] {
         let found = decided(&celery(expires), &loose, &statement, "");
         let age = found[0].gates.iter().find(|it| it.gate == Gate::Age).unwrap();
-        assert_eq!(Why::from(age.reason) == Why::ProducerExpired, is_over, "{expires}");
+        assert_eq!(age.reason == Reason::ProducerExpired, is_over, "{expires}");
         assert_eq!(age.passes == Some(false), is_over, "{expires}");
     }
 }
@@ -205,7 +202,7 @@ fn an_unstable_missing_or_changed_operation_id_is_held() {
     let paste = sqs("m-1", BODY);
     assert_eq!(
         held(&paste, &policy("MessageId"), &whole, ""),
-        Some((Gate::Identity, Why::IdChangesOnRedrive))
+        Some((Gate::Identity, Reason::IdChangesOnRedrive))
     );
     // A tool nested the payload under another key, so the path has no value.
     let nested = format!(r#"{{"data":{BODY}}}"#);
@@ -215,12 +212,12 @@ fn an_unstable_missing_or_changed_operation_id_is_held() {
         &whole,
         "",
     );
-    assert_eq!(found, Some((Gate::Identity, Why::IdNotThere)));
+    assert_eq!(found, Some((Gate::Identity, Reason::IdNotThere)));
     let original = |id: &str| Statement { original_id: said(id.to_owned()), ..whole.clone() };
     assert_eq!(held(&paste, &policy("body.operation_id"), &original("pay-1"), ""), None);
     assert_eq!(
         held(&paste, &policy("body.operation_id"), &original("pay-2"), ""),
-        Some((Gate::Identity, Why::IdIsAnother))
+        Some((Gate::Identity, Reason::IdIsAnother))
     );
 }
 
@@ -238,21 +235,21 @@ fn a_changed_body_is_held_with_the_kind_of_change() {
         (body(r#""n":1.0"#), body(r#""n":1"#)),
     ] {
         assert_eq!(against(&offered, &offered), None, "{offered}");
-        assert_eq!(against(&offered, &approved), Some((Gate::Body, Why::BodyIsAnother)), "{offered}");
+        assert_eq!(against(&offered, &approved), Some((Gate::Body, Reason::BodyIsAnother)), "{offered}");
     }
     let (unix, windows) = (body("\n\"x\":1"), body("\r\n\"x\":1"));
-    assert_eq!(against(&unix, &windows), Some((Gate::Body, Why::OnlyLineEndsDiffer)));
-    assert_eq!(against(&windows, &unix), Some((Gate::Body, Why::OnlyLineEndsDiffer)));
+    assert_eq!(against(&unix, &windows), Some((Gate::Body, Reason::OnlyLineEndsDiffer)));
+    assert_eq!(against(&windows, &unix), Some((Gate::Body, Reason::OnlyLineEndsDiffer)));
     // Reformatted: the same JSON value with different bytes.
     let (plain, laid_out) = (body(r#""x":1"#), body(" \"x\" : 1"));
-    assert_eq!(against(&laid_out, &plain), Some((Gate::Body, Why::SameJsonOtherBytes)));
+    assert_eq!(against(&laid_out, &plain), Some((Gate::Body, Reason::SameJsonOtherBytes)));
     // With a canonical hash, the reformatted body passes, but a different value does not.
     let agreed = |offered: &str| {
         let canonical = Statement { original_canonical: said(sha256(plain.as_bytes())), ..favorable() };
         held(&sqs("m-1", offered), &policy, &canonical, "")
     };
     assert_eq!(agreed(&laid_out), None);
-    assert_eq!(agreed(&body(r#""x":2"#)), Some((Gate::Body, Why::CanonicalIsAnother)));
+    assert_eq!(agreed(&body(r#""x":2"#)), Some((Gate::Body, Reason::CanonicalIsAnother)));
 }
 
 #[test]
@@ -262,16 +259,13 @@ fn a_job_stored_as_data_passes_by_id_or_by_canonical_hash() {
     let oban = r#"{"id":7,"worker":"W","queue":"q","state":"discarded","args":{"id":"a-1","schema_version":2},"attempt":3,"max_attempts":3,"errors":[{"at":"2026-03-14T11:00:00Z","attempt":3,"error":"boom"}],"inserted_at":"2026-03-14T10:00:00Z"}"#;
     let found = decided(oban, &policy, &favorable(), "");
     let body = found[0].gates.iter().find(|judged| judged.gate == Gate::Body).unwrap();
-    assert_eq!(
-        (body.passes, body.basis, body.reason.into()),
-        (Some(true), Basis::Shown, Why::BodyIsTheOriginal)
-    );
+    assert_eq!((body.passes, body.basis, body.reason), (Some(true), Basis::Shown, Reason::RetryById));
     // An approved canonical hash is still checked.
     let canonical =
         Statement { original_canonical: said(sha256(br#"{"id":"a-1","schema_version":2}"#)), ..favorable() };
     let found = decided(oban, &policy, &canonical, "");
     let body = found[0].gates.iter().find(|judged| judged.gate == Gate::Body).unwrap();
-    assert_eq!((body.passes, body.reason.into()), (Some(true), Why::CanonicalIsTheOriginal));
+    assert_eq!((body.passes, body.reason), (Some(true), Reason::CanonicalIsTheOriginal));
 }
 
 #[test]
@@ -280,18 +274,18 @@ fn conflicting_bodies_are_all_held_and_one_identical_copy_passes() {
     let other = BODY.replace("993}", "992}");
     let both = format!("[{},{}]", sqs("m-1", BODY), sqs("m-2", &other));
     for decision in decided(&both, &policy, &with_body(favorable(), BODY), "") {
-        assert_eq!(stop(&decision), Some((Gate::Body, Why::TwoBodies)));
+        assert_eq!(stop(&decision), Some((Gate::Body, Reason::TwoBodies)));
     }
     let ten: Vec<String> = (0..10).map(|job| sqs(&format!("m-{job}"), BODY)).collect();
     let decisions = decided(&format!("[{}]", ten.join(",")), &policy, &with_body(favorable(), BODY), "");
     assert_eq!(stop(&decisions[0]), None);
     for decision in &decisions[1..] {
-        assert_eq!(stop(decision), Some((Gate::KnownEffect, Why::SecondCopy)));
+        assert_eq!(stop(decision), Some((Gate::KnownEffect, Reason::SecondCopy)));
     }
     // The same operation at an independent consumer is not a duplicate.
     let elsewhere = sqs("m-1", BODY).replace(":payments", ":invoices");
-    let decisions =
-        decided(&format!("[{},{elsewhere}]", sqs("m-1", BODY)), &policy, &with_body(favorable(), BODY), "");
+    let independent = Statement { independent_queues: said(true), ..with_body(favorable(), BODY) };
+    let decisions = decided(&format!("[{},{elsewhere}]", sqs("m-1", BODY)), &policy, &independent, "");
     assert!(decisions.iter().all(|decision| stop(decision).is_none()));
 }
 
@@ -302,18 +296,21 @@ fn the_budget_counts_ledger_redrives_not_delivery_attempts() {
     let by_ledger = Statement { redrives: None, ..whole.clone() };
     let found = |ledger: &str| held(&sqs("m-1", BODY), &policy, &by_ledger, ledger);
     assert_eq!(found("pay-1 2"), None);
-    assert_eq!(found("pay-1 3"), Some((Gate::RedriveBudget, Why::BudgetUsedUp)));
-    assert_eq!(found("another 1"), Some((Gate::RedriveBudget, Why::RedrivesUnknown)));
+    assert_eq!(found("pay-1 3"), Some((Gate::RedriveBudget, Reason::AlreadyRedriven)));
+    assert_eq!(found("another 1"), Some((Gate::RedriveBudget, Reason::RedrivesUnknown)));
     // A stated count cannot be lower than the ledger's.
     assert_eq!(
         held(&sqs("m-1", BODY), &policy, &whole, "pay-1 3"),
-        Some((Gate::RedriveBudget, Why::BudgetUsedUp))
+        Some((Gate::RedriveBudget, Reason::AlreadyRedriven))
     );
+    let stated =
+        |count| held(&sqs("m-1", BODY), &policy, &Statement { redrives: said(count), ..whole.clone() }, "");
+    assert_eq!([stated(2), stated(3)], [None, Some((Gate::RedriveBudget, Reason::BudgetUsedUp))]);
     // A sign of an earlier redrive makes a count of zero unknown.
     let replayed = r#"{"payload_bytes":2,"payload_encoding":"string","payload":"{}","properties":{"headers":{"NServiceBus.MessageId":"m","NServiceBus.FailedQ":"q","ServiceControl.Retry.UniqueMessageId":"u","x-death":[]}}}"#;
     let decisions = decided(replayed, &policy, &favorable(), "");
     let budget = decisions[0].gates.iter().find(|judged| judged.gate == Gate::RedriveBudget).unwrap();
-    assert_eq!((budget.passes, budget.reason.into()), (None, Why::LedgerBelowTheEvidence));
+    assert_eq!((budget.passes, budget.reason), (None, Reason::LedgerBelowTheEvidence));
 }
 
 #[test]
@@ -335,7 +332,7 @@ fn a_gate_reports_the_author_and_source_of_its_statement() {
 
 fn resent(paste: &str, decision: &Verdict) -> Option<intake::Resend> {
     let reading = read(paste.as_bytes(), None);
-    reading.records[0].resend(&decision.into(), "dlq-lab-body-1.bin").ok()
+    reading.records[0].resend(decision, "dlq-lab-body-1.bin").ok()
 }
 
 #[test]

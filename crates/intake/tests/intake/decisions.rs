@@ -4,7 +4,7 @@
 
 use crate::pasted::{differences, table};
 use crate::reading::{details, read};
-use intake::{Decision, Detail, Ledger, Options, Policy, Said, Statement};
+use intake::{Detail, Ledger, Options, Policy, Said, Statement};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use sha2::{Digest as _, Sha256};
@@ -175,14 +175,12 @@ fn every_case_has_its_expected_decision() {
         options.policy = terms.as_ref().map_or_else(|| policy(&row.policy), |terms| terms.policy.clone());
         options.statement = terms.map_or_else(|| statement(&row.says), |terms| terms.common);
         options.ledger = Some(ledger);
-        for (term, value) in [("independent-queues", "yes"), ("who", "on call"), ("source", "TICKET-1")] {
-            options.terms.set(term, value).unwrap();
-        }
         state_originals(&bytes, original.as_deref(), &mut options);
         let mut found = Vec::new();
-        for (at, Detail { message: record, verdict, .. }) in details(&bytes, &options).iter().enumerate() {
-            let decision = Decision::from(verdict);
-            let actual = serde_json::to_value(&decision).unwrap();
+        for (at, Detail { message: record, verdict: decision, .. }) in
+            details(&bytes, &options).iter().enumerate()
+        {
+            let actual = serde_json::to_value(decision).unwrap();
             let stop = actual["gates"].as_array().unwrap().iter().find(|it| it["verdict"] == "stopped");
             found.push(
                 stop.map(|it| {
@@ -198,7 +196,7 @@ fn every_case_has_its_expected_decision() {
                     writeln!(wrong, "{name} {place}: expected {value}, found {there}").unwrap();
                 }
             }
-            let again = record.resend(&decision, "body.bin");
+            let again = record.resend(decision, "body.bin");
             let reason = again.as_ref().err().map(|reason| serde_json::to_value(reason).unwrap());
             if let Some(expected) = &row.no_command
                 && reason.as_ref().and_then(Value::as_str) != Some(expected)

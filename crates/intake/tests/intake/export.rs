@@ -79,7 +79,7 @@ fn only_a_whole_line_is_a_comment() {
     let expected = [(1, Ok("one".into())), (2, Err(Flaw::NotJson)), (3, Ok("two".into()))];
     assert_eq!(bodies(&format!("[{FIRST},#x,{SECOND}]")), expected);
     let error = Export::open(b"# orders", None).unwrap().messages().finish().unwrap_err();
-    assert_eq!(error.code, ReadErrorCode::NOT_JSON);
+    assert_eq!(error.code, ReadErrorCode::NotJson);
 }
 
 #[test]
@@ -98,7 +98,7 @@ fn utf16_needs_no_byte_order_mark() {
 fn an_error_has_a_code_and_a_line() {
     let text = b"```\n{\"MessageId\":\"m-1\",\n\"Body\":NaN}\n```";
     let error = Export::open(text, None).unwrap().messages().finish().unwrap_err();
-    assert_eq!((error.code, error.line, error.offset), (ReadErrorCode::BROKEN_JSON, 3, 31));
+    assert_eq!((error.code, error.line, error.offset), (ReadErrorCode::BrokenJson, 3, 31));
 }
 
 #[test]

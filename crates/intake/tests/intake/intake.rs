@@ -7,8 +7,7 @@
 
 use crate::pasted::{differences, folder, table};
 use crate::reading::{Reading, read};
-use intake::message::Content;
-use intake::{Flaw, Form, ReadErrorCode, System, WarningCode};
+use intake::{Content, Flaw, Form, ReadErrorCode, System, WarningCode};
 use proptest::prelude::{any, prop, prop_assert, prop_assert_eq, proptest};
 use serde::Deserialize;
 use serde_json::Value;
@@ -84,7 +83,7 @@ fn every_sample_body_matches_its_indexed_hash_or_reports_a_loss() {
             (Content::Body(body), None) => {
                 assert!(body.digest().is_none() && body.loss.is_some(), "{file}: {body:?}");
             }
-            _ => {}
+            (Content::Absent(_), None) => {}
         }
     }
 }
@@ -155,20 +154,20 @@ fn refused(bytes: &[u8]) -> (ReadErrorCode, u64) {
 
 #[test]
 fn invalid_input_is_rejected_with_a_code_and_offset() {
-    assert_eq!(refused(b""), (ReadErrorCode::EMPTY, 0));
-    assert_eq!(refused(b" \r\n\t"), (ReadErrorCode::BLANK, 0));
-    assert_eq!(refused(b"\xef\xbb\xbf "), (ReadErrorCode::BLANK, 0));
-    assert_eq!(refused(b"\x89PNG\r\n\x1a\n"), (ReadErrorCode::PICTURE, 0));
-    assert_eq!(refused(b"PK\x03\x04rest"), (ReadErrorCode::ARCHIVE, 0));
-    assert_eq!(refused(b"{\"a\":\"\xff\"}"), (ReadErrorCode::NOT_UTF8, 6));
-    assert_eq!(refused(b"\xef\xbb\xbf{\"a\":\"\xc3\"}"), (ReadErrorCode::NOT_UTF8, 9));
-    assert_eq!(refused(b"\xff\xfe{\0\x00\xd8}\0"), (ReadErrorCode::NOT_UTF16, 4));
-    assert_eq!(refused(b"\xff\xfe{\0}"), (ReadErrorCode::NOT_UTF16, 4));
-    assert_eq!(refused(b"[]"), (ReadErrorCode::NO_RECORDS, 0));
-    assert_eq!(refused(b"{\"Messages\": []}"), (ReadErrorCode::NO_RECORDS, 0));
-    assert_eq!(refused(b"\n{\"colour\": \"red\"}"), (ReadErrorCode::NOT_RECOGNIZED, 1));
-    assert_eq!(refused(b"hello"), (ReadErrorCode::NOT_JSON, 0));
-    assert_eq!(refused(b"[1, 2]"), (ReadErrorCode::NOT_JSON, 1));
+    assert_eq!(refused(b""), (ReadErrorCode::Empty, 0));
+    assert_eq!(refused(b" \r\n\t"), (ReadErrorCode::Blank, 0));
+    assert_eq!(refused(b"\xef\xbb\xbf "), (ReadErrorCode::Blank, 0));
+    assert_eq!(refused(b"\x89PNG\r\n\x1a\n"), (ReadErrorCode::Picture, 0));
+    assert_eq!(refused(b"PK\x03\x04rest"), (ReadErrorCode::Archive, 0));
+    assert_eq!(refused(b"{\"a\":\"\xff\"}"), (ReadErrorCode::NotUtf8, 6));
+    assert_eq!(refused(b"\xef\xbb\xbf{\"a\":\"\xc3\"}"), (ReadErrorCode::NotUtf8, 9));
+    assert_eq!(refused(b"\xff\xfe{\0\x00\xd8}\0"), (ReadErrorCode::NotUtf16, 4));
+    assert_eq!(refused(b"\xff\xfe{\0}"), (ReadErrorCode::NotUtf16, 4));
+    assert_eq!(refused(b"[]"), (ReadErrorCode::NoRecords, 0));
+    assert_eq!(refused(b"{\"Messages\": []}"), (ReadErrorCode::NoRecords, 0));
+    assert_eq!(refused(b"\n{\"colour\": \"red\"}"), (ReadErrorCode::NotRecognized, 1));
+    assert_eq!(refused(b"hello"), (ReadErrorCode::NotJson, 0));
+    assert_eq!(refused(b"[1, 2]"), (ReadErrorCode::NotJson, 1));
 }
 
 #[test]
@@ -294,7 +293,7 @@ fn invalid_utf8_affects_only_the_field_that_contains_it() {
     let header = b"{\"topic\":\"t\",\"partition\":0,\"offset\":1,\"headers\":\
         [\"kafka_dlt-original-offset\",\"\\u0000\\u0000\\u0000\\u0000\\u0000\xf0\x90\x80\"],\"payload\":\"a\"}";
     let record = &read(header, None).records[0];
-    assert_eq!(record.warnings[0].code, WarningCode::HEADER_NOT_READABLE);
+    assert_eq!(record.warnings[0].code, WarningCode::HeaderNotReadable);
     assert!(record.body().unwrap().digest().is_some());
 }
 
@@ -321,7 +320,7 @@ fn deep_or_large_bodies_are_read_intact_without_stack_overflow() {
         assert_eq!(reading.records[0].body().unwrap().bytes, body.as_bytes());
     }
     let nested = format!("{}{}", "{\"a\":".repeat(200_000), "}".repeat(200_000));
-    assert_eq!(refused(nested.as_bytes()).0, ReadErrorCode::BROKEN_JSON);
+    assert_eq!(refused(nested.as_bytes()).0, ReadErrorCode::BrokenJson);
 }
 
 #[test]
@@ -359,11 +358,11 @@ fn formats() -> Vec<System> {
     let mut formats: Vec<System> =
         samples().iter().map(|(_, bytes)| read(bytes, None).records[0].system).collect();
     formats.extend([
-        System::SNS,
-        System::AI_SDK,
-        System::LANGCHAIN,
-        System::OPENTELEMETRY,
-        System::PYDANTIC_AI,
+        System::Sns,
+        System::AiSdk,
+        System::LangChain,
+        System::OpenTelemetry,
+        System::PydanticAi,
     ]);
     formats.sort_unstable();
     formats.dedup();
@@ -438,7 +437,7 @@ fn repeated_warnings_are_capped_per_code() {
     );
     let warnings = &read(paste.as_bytes(), None).records[0].warnings;
     let of = |code| warnings.iter().filter(|warning| warning.code == code).count();
-    assert_eq!(of(WarningCode::NOT_A_COUNT), 16);
+    assert_eq!(of(WarningCode::NotACount), 16);
     // Later warnings with other codes are still reported.
-    assert_eq!(of(WarningCode::COUNT_RESTARTS_ON_REPUBLISH), 1);
+    assert_eq!(of(WarningCode::CountRestartsOnRepublish), 1);
 }

@@ -2,6 +2,7 @@
 
 mod pasted;
 mod reading;
+mod large_export;
 mod commands;
 mod decide;
 mod decisions;

@@ -2,10 +2,11 @@
 
 #![expect(clippy::disallowed_methods, reason = "the samples are read from disk")]
 
+use crate::large_export::large_export;
 use crate::reading::{details, read};
 use intake::{
     BodyEncoding, Detail, Input, Inquiry, Light, Message, Options, Policy, Question, Said, Standing,
-    Statement, analyze, crowd,
+    Statement, analyze,
 };
 use std::path::Path;
 
@@ -40,6 +41,8 @@ impl Answers {
             Question::Fix => statement.fixed = said(true),
             Question::Schema => statement.schema_supported = said(true),
             Question::Effect => statement.effect_known = said(true),
+            Question::Independence => statement.independent_queues = said(true),
+            Question::Unmatched => panic!("these answers have no rules"),
             Question::Creation => statement.created = said(policy.now - HOUR),
             Question::TimeToLive => policy.ttl_seconds = Some(864_000),
             Question::Operation => {
@@ -50,7 +53,7 @@ impl Answers {
             }
             Question::Encoding => statement.body_encoding = said(BodyEncoding::Text),
             Question::Original => {
-                let hash = record.body().and_then(|body| body.digest());
+                let hash = record.body().and_then(intake::Body::digest);
                 statement.original_sha256 = said(hash.unwrap_or_default());
             }
             Question::Redrives => statement.redrives = said(u32::from(statement.redrives.is_some())),
@@ -152,53 +155,20 @@ fn no_answer_lifts_a_final_hold() {
 }
 
 #[test]
-fn parsed_values_are_marked_at_their_location() {
-    for (file, sample) in samples() {
-        let text = String::from_utf8(sample).unwrap();
-        for (index, record) in read(text.as_bytes(), None).records.iter().enumerate() {
-            let decision = Answers::to(record).decided(text.as_bytes(), index).verdict.into();
-            let found = record.passages(&text, &decision);
-            assert!(found.windows(2).all(|two| two[0].range.end <= two[1].range.start), "{file}");
-            if let Some(id) = &record.broker_id
-                && let Some(passage) = found.iter().find(|passage| passage.path == id.path)
-            {
-                assert_eq!(text[passage.range.clone()], id.value, "{file}");
-            }
-            if ["sqs-1-standard.json", "rabbitmq-1-get-string.json", "kafka-connect-1-kcat.jsonl"]
-                .contains(&file.as_str())
-            {
-                assert!(found.len() > 4, "{file}: {found:?}");
-            }
-            let shown = record.excerpt(&text, &decision);
-            assert!(shown.iter().filter(|piece| piece.left_out == 0).all(|piece| text.contains(&piece.text)));
-        }
-    }
-}
-
-#[test]
-fn an_escaped_value_is_marked_with_its_escapes() {
-    let text = r#"{"MessageId":"m","Body":"{\"a\":\"\\ud83d\\ude00 \\u00e9\",\"operation_id\":\"p\\\"1\"}"}"#;
-    let record = &read(text.as_bytes(), None).records[0];
-    let decision = Answers::to(record).decided(text.as_bytes(), 0).verdict.into();
-    let found: Vec<_> = record.passages(text, &decision).into_iter().map(|it| &text[it.range]).collect();
-    assert_eq!(found, ["m", r#"p\\\"1"#]);
-}
-
-#[test]
 fn a_large_batch_is_grouped_by_hold_after_its_shared_questions_are_answered() {
     let now = 1_773_489_600_000;
-    let export = crowd(now);
+    let export = large_export(now);
     let records = read(export.as_bytes(), None).records;
     let mut answers = Answers {
         policy: Policy { now: 1_773_489_600_000_000, ..Policy::default() },
         said: Statement::default(),
     };
     let mut asked = Vec::new();
-    let batch = loop {
-        let batch = analyze(&[Input::new("export", export.as_bytes())], &answers.options()).unwrap().batch();
-        assert_eq!(batch.groups.iter().map(|group| group.count).sum::<u32>(), 10_000);
-        let Some(next) = batch.next else { break batch };
-        assert_eq!(batch.standing, Standing::Open);
+    let overview = loop {
+        let overview =
+            analyze(&[Input::new("export", export.as_bytes())], &answers.options()).unwrap().overview();
+        assert_eq!(overview.groups.iter().map(|group| group.count).sum::<usize>(), 10_000);
+        let Some(next) = overview.questions.first().map(|it| it.question) else { break overview };
         asked.push(next);
         answers.answer(next, &records[0]);
         if next == Question::Schema {
@@ -207,20 +177,7 @@ fn a_large_batch_is_grouped_by_hold_after_its_shared_questions_are_answered() {
         }
     };
     assert_eq!(asked.len(), 8, "{asked:?}");
-    assert_eq!(batch.standing, Standing::Redrive);
-    let stay: Vec<_> = batch
-        .groups
-        .iter()
-        .map(|group| (group.standing, group.gate.map(|gate| gate.reason().code())))
-        .collect();
-    assert_eq!(
-        stay,
-        [
-            (Standing::Redrive, None),
-            (Standing::Hold, Some("unfixed")),
-            (Standing::Hold, Some("body_changed")),
-            (Standing::Hold, Some("expired")),
-        ]
-    );
-    assert!(batch.may_go > 9_000);
+    let stay: Vec<_> = overview.outcomes.iter().map(|it| it.gate.map(|gate| gate.reason().code())).collect();
+    assert_eq!(stay, [None, Some("unfixed"), Some("body_changed"), Some("expired")]);
+    assert!(overview.redrive > 9_000);
 }

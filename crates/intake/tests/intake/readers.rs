@@ -48,8 +48,8 @@ fn service_bus_is_read_from_both_dotnet_sdks_in_either_case() {
         let camel = camel_case(serde_json::from_str(&pascal).unwrap()).to_string();
         for export in [pascal, camel] {
             let message = messages(&export).remove(0);
-            assert_eq!(message.system, System::AZURE_SERVICE_BUS);
-            assert!(message.body().unwrap().is_exact && !warns(&message, WarningCode::NOT_A_TIME));
+            assert_eq!(message.system, System::AzureServiceBus);
+            assert!(message.body().unwrap().is_exact && !warns(&message, WarningCode::NotATime));
             assert!(
                 message.operations.iter().any(|it| it.path == "body.operation_id" && it.value == "sub-31")
             );
@@ -66,7 +66,7 @@ fn a_service_bus_body_is_never_guessed() {
     let received = |body| changed("regressions/service-bus-received", "Body", body);
     for body in [json!({}), json!({"Length": 2, "IsEmpty": false, "MediaType": null}), Value::Null] {
         let message = received(body);
-        assert!(message.body().is_none() && warns(&message, WarningCode::BODY_NOT_SERIALIZED));
+        assert!(message.body().is_none() && warns(&message, WarningCode::BodyNotSerialized));
     }
     for body in [json!("e30="), json!("{}"), json!({"$type": "System.Byte[]", "$value": "e30="})] {
         assert_eq!(received(body).body().unwrap().text(), Some("{}"));
@@ -98,13 +98,13 @@ fn interrupted_and_cancelled_jobs_have_a_warning() {
         changed("samples/rq-1-failed", "exc_info", json!("Work-horse terminated unexpectedly")),
         changed("exports/bullmq-job-json", "stalledCounter", json!(1)),
     ] {
-        assert!(warns(&message, WarningCode::CONSUMER_MAY_HAVE_RUN), "{message:?}");
+        assert!(warns(&message, WarningCode::ConsumerMayHaveRun), "{message:?}");
     }
-    assert!(!warns(&sample("redrives/solid-queue-join"), WarningCode::CONSUMER_MAY_HAVE_RUN));
+    assert!(!warns(&sample("redrives/solid-queue-join"), WarningCode::ConsumerMayHaveRun));
     for message in
         [sample("redrives/river-cancelled"), changed("samples/rq-1-failed", "status", json!("canceled"))]
     {
-        assert!(warns(&message, WarningCode::JOB_CANCELLED) && message.put_aside.is_none());
+        assert!(warns(&message, WarningCode::JobCancelled) && message.put_aside.is_none());
     }
 }
 
@@ -141,7 +141,7 @@ fn symfony_counts_retries_and_names_the_transport() {
 fn rq_has_a_command_once_the_id_is_known() {
     let hash = sample("samples/rq-1-failed");
     assert_eq!(hash.schemas[0].value, "shop.charge");
-    assert!(warns(&hash, WarningCode::JOB_ID_MISSING));
+    assert!(warns(&hash, WarningCode::JobIdMissing));
     assert_eq!(command(&hash), Err(NoCommand::NameMissing));
     let job = changed("samples/rq-1-failed", "key", json!("rq:job:--all"));
     assert!(command(&job).unwrap().contains("--queue='billing' -- '--all'"));
@@ -155,13 +155,13 @@ fn dashboard_and_client_output_is_read() {
     assert_eq!(shown.put_aside.unwrap(), "_good_job.finished_at");
 
     let go = sample("regressions/pubsub-go-message");
-    assert_eq!((go.system, go.attempts[0].value, body(&go)), (System::PUBSUB, 6, json!({})));
+    assert_eq!((go.system, go.attempts[0].value, body(&go)), (System::PubSub, 6, json!({})));
     assert_eq!(go.broker_id.unwrap().value, "9001");
 
     let advisory = text("regressions/nats-sub-output.txt");
     let found = messages(&format!("09:00:00 Subscribing on $JS.EVENT.>\n{advisory}\n{advisory}^C"));
     let found: Vec<_> = found.iter().map(|it| (it.system, it.place.line)).collect();
-    assert_eq!(found, [(System::NATS, 3), (System::NATS, 6)]);
+    assert_eq!(found, [(System::Nats, 3), (System::Nats, 6)]);
 }
 
 #[test]
@@ -175,13 +175,13 @@ fn read_errors_identify_the_kind_of_input() {
         "W, [2026-03-14T09:00:01 #41] WARN -- : failed",
         "level=error msg=failed",
     ] {
-        for system in [None, Some(System::SIDEKIQ)] {
-            assert_eq!(refusal(log, system), ReadErrorCode::LOG_LINE, "{log}");
+        for system in [None, Some(System::Sidekiq)] {
+            assert_eq!(refusal(log, system), ReadErrorCode::LogLine, "{log}");
         }
     }
-    assert_eq!(refusal("[#1] Received on \"orders\"\nhello", None), ReadErrorCode::NATS_TEXT);
-    for system in System::all().filter(|system| *system != System::KAFKA) {
-        assert_eq!(refusal(r#"{"x":1}"#, Some(system)), ReadErrorCode::SYSTEM_MISMATCH, "{system}");
+    assert_eq!(refusal("[#1] Received on \"orders\"\nhello", None), ReadErrorCode::NatsText);
+    for system in System::all().filter(|system| *system != System::Kafka) {
+        assert_eq!(refusal(r#"{"x":1}"#, Some(system)), ReadErrorCode::SystemMismatch, "{system}");
     }
 }
 
@@ -201,7 +201,7 @@ fn a_body_that_the_service_bus_sdk_parsed_has_a_warning() {
         [(json!("a"), true), (json!({}), true), (json!({"type": "Buffer", "data": [97]}), false)]
     {
         let message = messages(&json!({"deadLetterReason": "x", "body": body}).to_string()).remove(0);
-        assert_eq!(warns(&message, WarningCode::BODY_PARSED), is_parsed);
+        assert_eq!(warns(&message, WarningCode::BodyParsed), is_parsed);
         assert_eq!(message.body().unwrap().is_exact, !is_parsed);
     }
 }
@@ -209,16 +209,16 @@ fn a_body_that_the_service_bus_sdk_parsed_has_a_warning() {
 #[test]
 fn responses_of_java_python_and_dotnet_clients_are_read() {
     for (list, record, system) in [
-        ("messages", json!({"messageId": "1", "receiptHandle": "r", "body": "{}"}), System::SQS),
+        ("messages", json!({"messageId": "1", "receiptHandle": "r", "body": "{}"}), System::Sqs),
         (
             "received_messages",
             json!({"message": {"message_id": "1", "attributes": {}, "data": "e30="}}),
-            System::PUBSUB,
+            System::PubSub,
         ),
         (
             "$values",
             json!({"DeadLetterReason": "x", "ApplicationProperties": {}, "Body": "e30="}),
-            System::AZURE_SERVICE_BUS,
+            System::AzureServiceBus,
         ),
     ] {
         let message = messages(&json!({list: [record]}).to_string()).remove(0);

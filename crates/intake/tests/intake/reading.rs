@@ -59,5 +59,5 @@ pub(crate) fn details(bytes: &[u8], options: &Options) -> Vec<Detail> {
 pub(crate) fn command_if_passed(message: &Message) -> Result<Resend, NoCommand> {
     let mut verdict = details(br#"{"MessageId":"m","Body":"{}"}"#, &Options::default()).remove(0).verdict;
     verdict.stopped = None;
-    message.resend(&verdict.into(), "body.bin")
+    message.resend(&verdict, "body.bin")
 }

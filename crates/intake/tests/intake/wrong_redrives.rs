@@ -3,7 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "it reads fixtures and runs a shell")]
 
 use crate::reading::details;
-use intake::{Detail, Ledger, NoCommand, Options, Policy, Verdict, Why};
+use intake::{Detail, Ledger, NoCommand, Options, Policy, Reason, Verdict};
 use serde_json::{Value, json};
 use std::process::Command;
 
@@ -46,10 +46,9 @@ fn decisions(export: &Value, ledger: &str) -> Vec<Verdict> {
 }
 
 /// For each message, the reason of the first of gates 1 to 5 that it does not pass, if any. The statements cover those gates.
-fn holds(export: &Value) -> Vec<Option<Why>> {
-    let first = |it: &Verdict| {
-        it.gates[..5].iter().find(|gate| gate.passes != Some(true)).map(|gate| gate.reason.into())
-    };
+fn holds(export: &Value) -> Vec<Option<Reason>> {
+    let first =
+        |it: &Verdict| it.gates[..5].iter().find(|gate| gate.passes != Some(true)).map(|gate| gate.reason);
     decisions(export, "").iter().map(first).collect()
 }
 
@@ -103,7 +102,7 @@ fn finished_cancelled_and_live_jobs_are_held() {
     ] {
         assert_eq!(holds(&dead), [None], "{dead}");
         for change in changes.as_array().unwrap() {
-            assert_eq!(holds(&with(dead.clone(), change)), [Some(Why::NotDead)], "{dead} {change}");
+            assert_eq!(holds(&with(dead.clone(), change)), [Some(Reason::NotDead)], "{dead} {change}");
         }
     }
 }
@@ -112,16 +111,16 @@ fn finished_cancelled_and_live_jobs_are_held() {
 fn a_dead_copy_of_a_completed_operation_is_held() {
     let jobs =
         ["discarded", "completed"].map(|state| with(fixture("river-cancelled"), &json!({"state": state})));
-    assert_eq!(holds(&json!(jobs)), [Some(Why::SecondCopy), Some(Why::NotDead)]);
+    assert_eq!(holds(&json!(jobs)), [Some(Reason::SecondCopy), Some(Reason::NotDead)]);
 }
 
 #[test]
 fn a_stated_creation_time_cannot_make_a_message_younger() {
-    assert_eq!(holds(&fixture("created-makes-old-young")), [Some(Why::OlderByItsBody)]);
+    assert_eq!(holds(&fixture("created-makes-old-young")), [Some(Reason::OlderByItsBody)]);
     let job = |changes| with(json!({"jid": "b4", "class": "C", "args": []}), &changes);
-    assert_eq!(holds(&job(json!({"args": [{"created_at": OLD}]}))), [Some(Why::OlderByItsBody)]);
-    assert_eq!(holds(&job(json!({"failed_at": OLD}))), [Some(Why::TooOld)]);
-    assert_eq!(holds(&job(json!({"enqueued_at": OLD}))), [Some(Why::TooOld)]);
+    assert_eq!(holds(&job(json!({"args": [{"created_at": OLD}]}))), [Some(Reason::OlderByItsBody)]);
+    assert_eq!(holds(&job(json!({"failed_at": OLD}))), [Some(Reason::TooOld)]);
+    assert_eq!(holds(&job(json!({"enqueued_at": OLD}))), [Some(Reason::TooOld)]);
     assert_eq!(holds(&job(json!({"args": [{"time": 30}]}))), [None]);
 }
 
@@ -135,7 +134,7 @@ fn an_unreadable_ledger_holds_every_message() {
 #[test]
 fn a_rejected_call_is_held() {
     let run = fixture("openai-agents-rejected-state");
-    let rejected = Some(Why::NotApproved);
+    let rejected = Some(Reason::NotApproved);
     assert_eq!(holds(&run), [rejected]);
     assert_eq!(holds(&json!([with(run.clone(), &json!({"context": {}})), run])), [rejected]);
     for (decision, expected) in [
@@ -155,7 +154,7 @@ fn a_rejected_call_is_held() {
 
 #[test]
 fn a_call_is_held_when_an_identical_one_succeeded() {
-    let both = [Some(Why::LaterOneDone), Some(Why::HasResult)];
+    let both = [Some(Reason::LaterOneDone), Some(Reason::HasResult)];
     let changed = |at: usize, name: &str, value: &str| {
         let mut items = fixture("openai-agents-repeat-items");
         items[at][name] = value.into();
@@ -167,12 +166,15 @@ fn a_call_is_held_when_an_identical_one_succeeded() {
     assert_eq!(changed(3, "arguments", r#"{"order_id":"B-7"}"#)[0], None);
     assert_eq!(changed(3, "name", "lookup")[0], None);
     assert_eq!(changed(4, "output", "Error: card closed")[0], None);
-    assert_eq!(changed(4, "output", "Tool execution was not approved.")[1], Some(Why::NotApproved));
+    assert_eq!(changed(4, "output", "Tool execution was not approved.")[1], Some(Reason::NotApproved));
     let call = |id| json!({"type": "tool_use", "id": id, "name": "refund", "input": {"n": 1}});
     let result = json!({"type": "tool_result", "tool_use_id": "b", "content": "paid"});
     assert_eq!(holds(&json!([call("a"), call("b"), result])), both);
-    assert_eq!(holds(&json!([call("b"), result, call("c")]))[1], Some(Why::SecondCopy));
-    assert_eq!(holds(&fixture("langgraph-paidagain-state")), [Some(Why::HasResult), Some(Why::SecondCopy)]);
+    assert_eq!(holds(&json!([call("b"), result, call("c")]))[1], Some(Reason::SecondCopy));
+    assert_eq!(
+        holds(&fixture("langgraph-paidagain-state")),
+        [Some(Reason::HasResult), Some(Reason::SecondCopy)]
+    );
 }
 
 #[test]
@@ -181,18 +183,18 @@ fn a_cancelled_mcp_call_is_held_unless_it_only_timed_out() {
     let cancel =
         |reason| json!({"method": "notifications/cancelled", "params": {"requestId": 1, "reason": reason}});
     let result = json!({"jsonrpc": "2.0", "id": 2, "result": {"content": []}});
-    assert_eq!(holds(&json!([call(1), cancel("User requested cancellation")])), [Some(Why::NotDead)]);
+    assert_eq!(holds(&json!([call(1), cancel("User requested cancellation")])), [Some(Reason::NotDead)]);
     assert_eq!(holds(&json!([call(1), cancel("Request timed out")])), [None]);
     assert_eq!(
         holds(&json!([call(1), cancel("Request timed out"), call(2), result]))[0],
-        Some(Why::LaterOneDone)
+        Some(Reason::LaterOneDone)
     );
 }
 
 fn command(export: &str) -> Result<String, NoCommand> {
     let Detail { message, mut verdict, .. } = analyzed(export, "").remove(0);
     verdict.stopped = None;
-    message.resend(&verdict.into(), "body.bin").map(|it| it.command)
+    message.resend(&verdict, "body.bin").map(|it| it.command)
 }
 
 #[test]

@@ -3,8 +3,7 @@
 use super::{MESSAGES, lookup};
 use crate::Language;
 use crate::text::is_unsafe;
-use intake::message::Content;
-use intake::{Analysis, Console, Decision, Detail, NoCommand};
+use intake::{Analysis, Console, Content, Detail, NoCommand};
 use std::fmt;
 
 /// The file from which a redrive command reads the body.
@@ -58,7 +57,6 @@ pub fn body(analysis: &Analysis<'_>, language: Language) -> Result<Vec<u8>, Unav
             let Some(loss) = body.loss else { return Ok(body.bytes) };
             lookup("loss", loss, language)
         }
-        _ => lookup("why", intake::Reason::NoBody, language),
     };
     Err(Unavailable::new("no_body", &reason, language))
 }
@@ -71,7 +69,7 @@ pub fn command(analysis: &Analysis<'_>, language: Language) -> Result<String, Un
     let Detail { message, verdict, .. } = selected(analysis, language)?;
     let unavailable =
         |reason| Unavailable { code: "no_resend", message: lookup("no_command", reason, language) };
-    let resend = message.resend(&Decision::from(&verdict), BODY_FILE).map_err(unavailable)?;
+    let resend = message.resend(&verdict, BODY_FILE).map_err(unavailable)?;
     let marker = if resend.console == Console::Javascript { "//" } else { "#" };
     let comment = |text: &str| format!("{marker} {}", text.replace('\n', &format!("\n{marker} ")));
     let mut lines = Vec::new();

@@ -3,7 +3,7 @@
 use super::holds::why;
 use super::{Report, decision, id};
 use crate::CsvWriter;
-use intake::internal::Phrasing;
+use intake::Phrasing;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 

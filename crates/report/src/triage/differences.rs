@@ -6,7 +6,7 @@ use crate::options::MAX_SCANNED;
 use crate::redaction::hide_secret_fields;
 use crate::text::truncate;
 use crate::{Options, printable, redact};
-use intake::{Comparison, CountedValue, Differences, DifferingField, Message};
+use intake::{CountedValue, Differences, DifferingField, Message};
 use std::collections::BTreeSet;
 
 /// How many characters of a value are shown, unless two would then look alike.
@@ -36,11 +36,10 @@ impl Report<'_> {
     }
 
     /// One line for each field, then what was not compared.
-    pub(super) fn differences(&self, comparison: &Comparison) -> Vec<String> {
+    pub(super) fn differences(&self, differences: &Differences) -> Vec<String> {
         let quote = |path: &str| self.options.display(path);
-        let fields = comparison.differences.fields.iter().map(|field| {
-            let whole: Vec<_> =
-                field.values.iter().map(|it| self.value(field, it, comparison.pattern(field, it))).collect();
+        let fields = differences.fields.iter().map(|field| {
+            let whole: Vec<_> = field.values.iter().map(|it| self.value(field, it)).collect();
             let starts: BTreeSet<_> = whole.iter().map(|it| truncate(it, MAX_VALUE)).collect();
             let max = if field.is_shape() || starts.len() < whole.len() { usize::MAX } else { MAX_VALUE };
             let values = whole
@@ -50,21 +49,20 @@ impl Report<'_> {
             let separator = if field.is_shape() { "; " } else { ", " };
             format!("{}: {}", quote(&field.path), values.collect::<Vec<_>>().join(separator))
         });
-        fields.chain(self.not_compared(comparison, &quote)).collect()
+        fields.chain(self.not_compared(differences, &quote)).collect()
     }
 
     /// The paths and counts without the values, which a ticket must not get.
-    pub(super) fn difference_counts(&self, comparison: &Comparison, quote: Quote<'_>) -> Vec<String> {
-        let fields = comparison.differences.fields.iter().map(|field| {
+    pub(super) fn difference_counts(&self, differences: &Differences, quote: Quote<'_>) -> Vec<String> {
+        let fields = differences.fields.iter().map(|field| {
             let counts: Vec<_> = field.values.iter().map(|it| it.count.to_string()).collect();
             format!("{}: {}", quote(&field.path), counts.join(" + "))
         });
-        fields.chain(self.not_compared(comparison, quote)).collect()
+        fields.chain(self.not_compared(differences, quote)).collect()
     }
 
-    fn not_compared(&self, comparison: &Comparison, quote: Quote<'_>) -> Vec<String> {
-        let Comparison { masked, differences: Differences { omitted, unparsed, is_incomplete, .. }, .. } =
-            comparison;
+    fn not_compared(&self, differences: &Differences, quote: Quote<'_>) -> Vec<String> {
+        let Differences { masked, omitted, unparsed, is_incomplete, .. } = differences;
         let paths = abbreviate(omitted.iter().map(|path| quote(path)));
         let mut names: Vec<_> = masked.iter().take(MAX_MASKED).map(|path| quote(path)).collect();
         names.extend(masked.get(MAX_MASKED).map(|_| "…".to_owned()));
@@ -77,10 +75,10 @@ impl Report<'_> {
         lines.into_iter().filter_map(|(applies, line)| applies.then_some(line)).collect()
     }
 
-    fn value(&self, field: &DifferingField, counted: &CountedValue, pattern: Option<&str>) -> String {
+    fn value(&self, field: &DifferingField, counted: &CountedValue) -> String {
         let Some(value) = &counted.value else { return self.format("differences.absent", &[]) };
         if !field.is_shape() {
-            return self.options.display_kind(&field.path, pattern, value);
+            return self.options.display_kind(&field.path, counted.pattern.as_deref(), value);
         }
         let shapes = field.values.iter().filter_map(|it| it.value.as_deref());
         let shapes: Vec<BTreeSet<&str>> = shapes.map(|shape| shape.split(", ").collect()).collect();

@@ -3,7 +3,6 @@
 use super::Report;
 use super::note::timestamp;
 use super::summary::{MAX_GROUPS, Quote, abbreviate};
-use intake::internal::may_be_copy;
 
 impl Report<'_> {
     /// The first deletion of a held message, then each blocked FIFO message group with the command that unblocks it.
@@ -41,6 +40,6 @@ impl Report<'_> {
 
     fn may_be_copy(&self, number: u32) -> bool {
         let rows = self.analysis.rows();
-        rows.binary_search_by_key(&number, |row| row.place().number).is_ok_and(|at| may_be_copy(&rows[at]))
+        rows.binary_search_by_key(&number, |row| row.place().number).is_ok_and(|at| rows[at].may_be_copy())
     }
 }

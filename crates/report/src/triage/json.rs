@@ -4,8 +4,8 @@ use super::command::BODY_FILE;
 use super::{Report, decision};
 use crate::write_json;
 use intake::{
-    Cause, Decision, Detail, Detection, Flaw, Inquiry, LedgerMatches, Message, NoCommand, Overview, Place,
-    Resend, ToolCall, Verdict,
+    Cause, Detail, Detection, Flaw, Inquiry, LedgerMatches, Message, NoCommand, Overview, Place, Resend,
+    ToolCall, Verdict,
 };
 use serde::ser::{Error as _, SerializeSeq as _};
 use serde::{Serialize, Serializer};
@@ -61,7 +61,7 @@ impl Serialize for Entries<'_> {
         let mut entries = serializer.serialize_seq(None)?;
         for (row, detail) in self.0.rows().iter().zip(self.0.details()) {
             let Detail { input, message, verdict, inquiry, .. } = detail.map_err(S::Error::custom)?;
-            let command = message.resend(&Decision::from(&verdict), BODY_FILE);
+            let command = message.resend(&verdict, BODY_FILE);
             entries.serialize_element(&Entry {
                 decided: decision(verdict.stopped),
                 cause: row.cause(),

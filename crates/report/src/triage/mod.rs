@@ -15,24 +15,12 @@ mod text;
 mod tool_calls;
 
 pub use command::{Unavailable, body, command};
-
-/// For the CLI and the page. It is not released.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::holds::{cause_label, shared_reason, why};
-    use super::{Analysis, Options, Report};
-
-    /// The sentence for each of the analysis's notices, in their order.
-    pub fn notices(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
-        Report { analysis, options }.notices(&|value| options.display(value))
-    }
-}
+pub use holds::{cause_label, shared_reason, why};
 
 use crate::redaction::secret_label;
-use crate::{Catalog, Format, Language, Options, Table, printable};
-use intake::internal::Phrasing;
+use crate::{Catalog, Format, Language, Options, printable};
 use intake::{
-    Analysis, Comparison, Detail, Differences, Error, Message, MessageGroup, Reason, Row, Selector, System,
+    Analysis, Detail, Differences, Error, Message, MessageGroup, Phrasing, Reason, Row, Selector, System,
 };
 use lifecycle::Gate;
 use serde::Serialize;
@@ -107,41 +95,21 @@ pub fn ledger_summary(analysis: &Analysis<'_>, language: Language) -> Option<Str
     ))
 }
 
-/// A group's size and name, and below them its ages and a sample, for a terminal.
-pub fn describe_group(analysis: &Analysis<'_>, group: &MessageGroup, options: &Options) -> String {
-    text::group(&Report { analysis, options }, group, Table::default())
-}
-
 /// One line for each field that differs, in order, and then what was not compared.
-#[doc(hidden)]
-pub fn describe_comparison(
-    analysis: &Analysis<'_>,
-    comparison: &Comparison,
-    options: &Options,
-) -> Vec<String> {
-    Report { analysis, options }.differences(comparison)
-}
-
-/// [`describe_comparison`] for exact values.
-#[doc(hidden)]
 pub fn describe_differences(
     analysis: &Analysis<'_>,
     differences: &Differences,
     options: &Options,
 ) -> Vec<String> {
-    let mut comparison = Comparison::default();
-    comparison.differences = differences.clone();
-    describe_comparison(analysis, &comparison, options)
+    Report { analysis, options }.differences(differences)
 }
 
 /// The name of a group: the values that define it.
-#[doc(hidden)]
 pub fn group_name(analysis: &Analysis<'_>, group: &MessageGroup, options: &Options) -> String {
     Report { analysis, options }.group_name(group, &|value| options.display(value))
 }
 
 /// A rule's `where` as JSON, without the values of fields that are named like secrets.
-#[doc(hidden)]
 pub fn describe_selector(selector: &Selector, options: &Options) -> String {
     let mut json = serde_json::to_value(selector).unwrap_or_default();
     for (path, value) in
@@ -155,7 +123,6 @@ pub fn describe_selector(selector: &Selector, options: &Options) -> String {
 }
 
 /// The first `max` characters of a body on one line, redacted by field name and by value.
-#[doc(hidden)]
 pub fn describe_body(message: &Message, options: &Options, max: usize) -> Option<String> {
     differences::body(message, *options, max)
 }
@@ -163,6 +130,11 @@ pub fn describe_body(message: &Message, options: &Options, max: usize) -> Option
 /// The gate that holds a message, and why.
 pub fn explain(analysis: &Analysis<'_>, hold: (Gate, Reason), options: &Options) -> String {
     Report { analysis, options }.explain(hold, Phrasing::Plain)
+}
+
+/// The sentence for each of the analysis's notices, in their order.
+pub fn notices(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
+    Report { analysis, options }.notices(&|value| options.display(value))
 }
 
 /// When the broker deletes the first held message, and which FIFO message groups held messages block.
@@ -174,7 +146,7 @@ pub fn held_alerts(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
 pub fn remarks(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
     ledger_summary(analysis, options.language)
         .into_iter()
-        .chain(internal::notices(analysis, options))
+        .chain(notices(analysis, options))
         .chain(held_alerts(analysis, options))
         .collect()
 }

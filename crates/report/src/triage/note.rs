@@ -3,8 +3,7 @@
 use super::holds::why;
 use super::{Report, id, tool_calls};
 use crate::markdown;
-use intake::message::Body;
-use intake::{Detail, GateResult, Row};
+use intake::{Body, Detail, GateResult, Row};
 use jiff::Timestamp;
 use std::io::{self, Write};
 

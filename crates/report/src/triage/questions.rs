@@ -4,7 +4,6 @@ use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, id};
 use crate::redaction::hide_secret_fields;
 use crate::{Color, Table, redact, shell_word, write_json};
-use intake::internal::has_misspelling;
 use intake::{Overview, Question, Reason};
 use lifecycle::Gate;
 use std::collections::BTreeSet;
@@ -26,17 +25,17 @@ pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<
         };
         // A flag means yes, so its question must ask for the safe case.
         let (question, answer) = match (open.question, open.term) {
-            (_, "independent-queues") => {
+            (Question::Independence, _) => {
                 (report.lookup("answer", "ask_independent"), "--independent-queues".to_owned())
             }
-            (_, "expect-unmatched") => {
+            (Question::Unmatched, _) => {
                 let flags = report
                     .analysis
                     .unconfirmed()
                     .iter()
                     .map(|it| format!("--expect-unmatched {}", argument(report, &it.subject)));
                 let question =
-                    if has_misspelling(report.analysis) { "ask_spelling" } else { "ask_unmatched" };
+                    if report.analysis.has_misspelling() { "ask_spelling" } else { "ask_unmatched" };
                 (report.lookup("answer", question), flags.collect::<Vec<_>>().join(" "))
             }
             (Question::Effect, _) => {
@@ -131,10 +130,7 @@ fn effect_rules(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<Stri
     }
     let mut open = BTreeSet::new();
     for row in report.rows() {
-        if !open.contains(&row.group())
-            && row.inquiry().open.contains(&Question::Effect)
-            && row.reason(Gate::KnownEffect) != Some(Reason::UnmatchedInput)
-        {
+        if !open.contains(&row.group()) && row.inquiry().open.contains(&Question::Effect) {
             open.insert(row.group());
         }
     }

@@ -3,8 +3,7 @@
 use super::holds::{cause_label, reason_sentence};
 use super::{Report, ledger_summary};
 use crate::redaction::hide_secret_fields;
-use intake::internal::{Phrasing, Spellings, spellings};
-use intake::{Cause, MessageGroup, Notice, Outcome, Overview, Reason, Row};
+use intake::{Cause, MessageGroup, Notice, Outcome, Overview, Phrasing, Reason, Row, Spellings};
 use lifecycle::{Gate, REDRIVE_GATES};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -180,7 +179,7 @@ impl Report<'_> {
         } else {
             quote(&notice.subject)
         };
-        let Some(Spellings { path, in_rule, in_message }) = spellings(self.analysis, notice) else {
+        let Some(Spellings { path, in_rule, in_message }) = self.analysis.spellings(notice) else {
             return self.format(&key, &[("subject", &subject)]);
         };
         // The quotation marks show the spaces around a value.

@@ -3,8 +3,7 @@
 use super::summary::MAX_GROUPS;
 use super::{Report, differences, questions, tool_calls};
 use crate::{Color, Table};
-use intake::internal::Phrasing;
-use intake::{Cause, MessageGroup, Overview};
+use intake::{Cause, MessageGroup, Overview, Phrasing};
 use std::io::{self, Write};
 use std::iter;
 
@@ -71,7 +70,7 @@ fn groups(report: &Report<'_>, overview: &Overview) -> Vec<String> {
         let found = report.analysis.compare(&members);
         let mut differences = report.differences(&found);
         // What was not compared shares the last field's line, so that the questions stay on the screen.
-        let last = differences.split_off(found.differences.fields.len().saturating_sub(1)).join(" · ");
+        let last = differences.split_off(found.fields.len().saturating_sub(1)).join(" · ");
         differences.extend((!last.is_empty()).then_some(last));
         let labels = [report.lookup("differences", "label")].into_iter().chain(iter::repeat(String::new()));
         for (label, line) in labels.zip(differences) {
@@ -84,7 +83,7 @@ fn groups(report: &Report<'_>, overview: &Overview) -> Vec<String> {
 }
 
 /// A group's heading, the rows of `table`, its ages and a sample.
-pub(super) fn group(report: &Report<'_>, group: &MessageGroup, mut table: Table) -> String {
+fn group(report: &Report<'_>, group: &MessageGroup, mut table: Table) -> String {
     let options = report.options;
     table.row(["", &report.lookup("note", "age"), &report.age_range(group)]);
     if let Some(sample) = sample(report, group) {

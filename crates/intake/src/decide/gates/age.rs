@@ -104,7 +104,7 @@ fn age<'a>(
     // These timestamps reset on each redrive, so after one they give only a lower bound on the age.
     let is_set_on_sending = |time: &Time| {
         time.trap == Some(Trap::AcceptedByTheBroker)
-            || [System::KAFKA, System::EVENTBRIDGE].contains(&message.system)
+            || [System::Kafka, System::EventBridge].contains(&message.system)
     };
     let was_reset = was_redriven
         && said.created.as_ref().is_none_or(|it| it.value > created.at().saturating_add(MAX_CLOCK_SKEW))

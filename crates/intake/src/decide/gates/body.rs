@@ -16,7 +16,7 @@ pub(super) fn is_body_intact<'a>(
     scope: &'a Scope,
     was_redriven: bool,
 ) -> (Fact<bool>, Grounds<'a>) {
-    if let Some(edited) = scope.unedited.as_ref().filter(|it| !it.value) {
+    if let Some(edited) = scope.statement.unedited.as_ref().filter(|it| !it.value) {
         return (Fact::Known(false), Grounds::given(Reason::Edited, edited));
     }
     let (intact, grounds) = body_by_hash(message, &scope.statement, was_redriven);
@@ -31,7 +31,7 @@ pub(super) fn is_body_intact<'a>(
     // A statement cannot vouch for bytes that the export lost.
     let is_whole = message.body().is_some_and(|body| body.is_exact || is_data(message, body));
     let edit = message.redrives.evidence.iter().find(|it| it.sign == Sign::EditedCopy);
-    match (&scope.unedited, edit) {
+    match (&scope.statement.unedited, edit) {
         (Some(_), Some(edit)) => (Fact::Known(false), Grounds::shown(Reason::Edited, &edit.path)),
         (Some(unedited), None) if is_whole => (Fact::Known(true), Grounds::given(Reason::Unedited, unedited)),
         (Some(_), None) if grounds.why == Reason::BytesLost => {
@@ -47,7 +47,7 @@ fn is_data(message: &Message, body: &Body) -> bool {
         (Some(Loss::KeptAsData), _)
         | (Some(Loss::PastedSpan), Again::NoTool)
         | (Some(Loss::PastedSpan | Loss::ParsedByTheTool), Again::Job(_) | Again::Row(..)) => true,
-        (loss, _) => loss == Some(Loss::ParsedByTheTool) && message.system == System::LAMBDA,
+        (loss, _) => loss == Some(Loss::ParsedByTheTool) && message.system == System::Lambda,
     }
 }
 
@@ -124,7 +124,7 @@ fn compare_with_original(message: &Message, body: &Body, original: &str) -> (Fac
         return (Fact::Known(true), Reason::BodyIsTheOriginal);
     }
     // An event's data was sent as bytes, which the broker may have serialized again.
-    if is_data(message, body) && ![System::CLOUDEVENTS, System::EVENT_GRID].contains(&message.system) {
+    if is_data(message, body) && ![System::CloudEvents, System::EventGrid].contains(&message.system) {
         let is_same = is(canonical_hash(body).as_deref()) || is(body.span_digest().as_deref());
         return (
             Fact::Known(is_same),

@@ -10,7 +10,7 @@ use lifecycle::Fact;
 pub(super) fn is_id_intact<'a>(subject: &Subject<'a>) -> (Fact<bool>, Grounds<'a>) {
     let Subject { policy, scope, .. } = *subject;
     if subject.is_own_operation
-        && let Some(idempotent) = &scope.idempotent
+        && let Some(idempotent) = &scope.statement.idempotent_consumer
     {
         return (Fact::Known(true), Grounds::given(Reason::IdempotentConsumer, idempotent));
     }

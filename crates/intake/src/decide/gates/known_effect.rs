@@ -41,8 +41,8 @@ pub(super) fn is_effect_known<'a>(
         return (Fact::Known(known.value), Grounds::given(why, known));
     }
     let of_a_tool_call = message.warnings.iter().find_map(|it| match it.code {
-        WarningCode::NO_RESULT => Some(Grounds::shown(Reason::NoResult, it.path.as_str())),
-        WarningCode::HAS_RESULT => Some(Grounds::shown(Reason::HasResult, it.path.as_str())),
+        WarningCode::NoResult => Some(Grounds::shown(Reason::NoResult, it.path.as_str())),
+        WarningCode::HasResult => Some(Grounds::shown(Reason::HasResult, it.path.as_str())),
         _ => None,
     });
     (Fact::Unknown, of_a_tool_call.map_or(Grounds::unknown(Reason::EffectUnknown), Grounds::of_unknown))

@@ -169,7 +169,6 @@ fn hash(payload: &[u8]) -> Digest {
 
 impl Message {
     /// The SHA-256 of the payload in hexadecimal, if it is compared or in an envelope, and is not that of the bytes to send.
-    #[doc(hidden)]
     pub fn payload_sha256(&self, verdict: &Verdict) -> Option<String> {
         let digest = verdict.exact_payload.for_plan.or_else(|| digest_in_envelope(self))?;
         let sha256 = Some(hexadecimal(&digest));
@@ -179,7 +178,6 @@ impl Message {
 
 impl Verdict {
     /// Whether the message must not be sent once another with its payload has been.
-    #[doc(hidden)]
     pub fn is_one_per_payload(&self) -> bool {
         self.exact_payload.for_plan.is_some() && self.exact_payload.for_term.is_some()
     }

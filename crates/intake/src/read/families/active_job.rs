@@ -28,7 +28,7 @@ pub(super) fn read(job: &Object<'_>, record: &mut Message) {
             meaning: Meaning::RunsAtLeast,
             of: None,
         }),
-        Err(_) => record.warn(WarningCode::NOT_A_COUNT, before.path),
+        Err(_) => record.warn(WarningCode::NotACount, before.path),
     }
 }
 

@@ -8,11 +8,11 @@ use crate::read::message::Content;
 use crate::read::paste::Piece;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Time, Trap, Unit};
-use crate::{Absence, Doubt, Found, FoundIn, Message, Part, Place, System, Teller, VariantId};
+use crate::{Absence, Doubt, Found, FoundIn, Message, Part, Place, System, Teller, Variant};
 use std::borrow::Cow;
 
 pub(super) const FAMILY: Family = Family {
-    system: System::ACTIVEMQ,
+    system: System::ActiveMq,
     name: "Apache ActiveMQ",
     recognizes,
     read,
@@ -103,8 +103,8 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json().filter(|it| it.has("JMSMessageID") || it.has("messageID"))?;
     let is_classic = object.has("JMSMessageID");
-    let variant = if is_classic { VariantId::PLAIN } else { VariantId::ARTEMIS };
-    let mut record = Message::new(place, System::ACTIVEMQ, variant);
+    let variant = if is_classic { Variant::Plain } else { Variant::Artemis };
+    let mut record = Message::new(place, System::ActiveMq, variant);
     record.body = body(object);
     record.broker_id = object.found(if is_classic { "JMSMessageID" } else { "messageID" });
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));

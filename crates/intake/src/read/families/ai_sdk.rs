@@ -11,7 +11,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 pub(super) const FAMILY: Family =
-    Family { system: System::AI_SDK, name: "AI SDK", recognizes, read, again: Again::NoTool, pieces: None };
+    Family { system: System::AiSdk, name: "AI SDK", recognizes, read, again: Again::NoTool, pieces: None };
 
 const ID: &str = "toolCallId";
 
@@ -90,5 +90,5 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let call = item.json()?;
     recognizes(item)?;
     let arguments = tool_calls::arguments(call, &ARGUMENTS);
-    Some(tool_calls::record(call, place, System::AI_SDK, call.found(ID), tool(call), arguments))
+    Some(tool_calls::record(call, place, System::AiSdk, call.found(ID), tool(call), arguments))
 }

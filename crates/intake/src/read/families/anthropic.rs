@@ -10,7 +10,7 @@ use crate::{Message, Place, System};
 use std::borrow::Cow;
 
 pub(super) const FAMILY: Family = Family {
-    system: System::ANTHROPIC,
+    system: System::Anthropic,
     name: "Anthropic",
     recognizes,
     read,
@@ -39,5 +39,5 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     recognizes(item)?;
     let body = Body::span(object.get("input")?, Loss::KeptAsData).at("input");
     let (id, tool) = (object.found("id"), object.found("name"));
-    Some(tool_calls::record(object, place, System::ANTHROPIC, id, tool, Content::Body(body)))
+    Some(tool_calls::record(object, place, System::Anthropic, id, tool, Content::Body(body)))
 }

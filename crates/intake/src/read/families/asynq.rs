@@ -8,10 +8,10 @@ use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Time, Unit};
 use crate::read::veto::Veto;
-use crate::{Console, Doubt, FoundIn, Meaning, Message, NoCommand, Part, Place, System, Teller, VariantId};
+use crate::{Console, Doubt, FoundIn, Meaning, Message, NoCommand, Part, Place, System, Teller, Variant};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::ASYNQ,
+    system: System::Asynq,
     name: "Asynq",
     recognizes,
     read,
@@ -21,7 +21,7 @@ pub(super) const FAMILY: Family = Family {
 
 /// The field names in one of the task formats.
 struct Names {
-    variant: VariantId,
+    variant: Variant,
     id: &'static str,
     queue: &'static str,
     kind: &'static str,
@@ -35,7 +35,7 @@ struct Names {
 }
 
 const PRINTED: Names = Names {
-    variant: VariantId::TASK_INFO,
+    variant: Variant::TaskInfo,
     id: "ID",
     queue: "Queue",
     kind: "Type",
@@ -48,10 +48,10 @@ const PRINTED: Names = Names {
     state: "State",
 };
 
-const STORED: Names = Names { variant: VariantId::PLAIN, limit: "Retry", error: "ErrorMsg", ..PRINTED };
+const STORED: Names = Names { variant: Variant::Plain, limit: "Retry", error: "ErrorMsg", ..PRINTED };
 
 const SHOWN: Names = Names {
-    variant: VariantId::MONITOR,
+    variant: Variant::Monitor,
     id: "id",
     queue: "queue",
     kind: "type",
@@ -82,12 +82,12 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let names = names(object)?;
-    let mut record = Message::new(place, System::ASYNQ, names.variant);
+    let mut record = Message::new(place, System::Asynq, names.variant);
     if !object.has(names.payload) {
         return None;
     }
     record.body = match object.get(names.payload) {
-        Some(node) if names.variant == VariantId::MONITOR => {
+        Some(node) if names.variant == Variant::Monitor => {
             let mut body = Body::string_or(node, Loss::ParsedByTheTool).at(names.payload);
             match body.text() {
                 Some(text) if text == NO_TEXT || text.contains('\u{fffd}') => body.lose(Loss::ShownAsText),

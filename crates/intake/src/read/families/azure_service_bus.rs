@@ -14,11 +14,11 @@ use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Time, Trap, Unit};
 use crate::{
-    Absence, Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode,
+    Absence, Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, Variant, WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::AZURE_SERVICE_BUS,
+    system: System::AzureServiceBus,
     name: "Azure Service Bus",
     recognizes,
     read,
@@ -101,17 +101,17 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let system = system.as_ref().unwrap_or(object);
     let properties = properties(object);
     let variant = match properties {
-        Some(_) => VariantId::SERVICE_BUS_EXPLORER,
-        None if is_dotnet => VariantId::DOTNET_SDK,
-        None => VariantId::SDK_PEEK,
+        Some(_) => Variant::ServiceBusExplorer,
+        None if is_dotnet => Variant::DotnetSdk,
+        None => Variant::SdkPeek,
     };
-    let mut record = Message::new(place, System::AZURE_SERVICE_BUS, variant);
-    if variant == VariantId::DOTNET_SDK {
+    let mut record = Message::new(place, System::AzureServiceBus, variant);
+    if variant == Variant::DotnetSdk {
         record.body = dotnet_body(object, &mut record);
     } else if let Some(node) = object.get("body") {
         let body = body(node, variant);
-        if variant == VariantId::SDK_PEEK && !body.is_exact {
-            record.warn(WarningCode::BODY_PARSED, object.path_of("body"));
+        if variant == Variant::SdkPeek && !body.is_exact {
+            record.warn(WarningCode::BodyParsed, object.path_of("body"));
         }
         record.body = Content::Body(body);
     }
@@ -156,7 +156,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     if let Some(annotations) = object.object("messageAnnotations") {
         read_producer_headers(&mut record, &annotations);
     }
-    if variant == VariantId::SERVICE_BUS_EXPLORER {
+    if variant == Variant::ServiceBusExplorer {
         record.mark_replacement_loss();
     }
     Some(record)
@@ -182,16 +182,16 @@ fn application_property(name: &str, found: Found, record: &mut Message) {
     };
     let path = found.path.clone();
     field.get_or_insert(found);
-    record.warn(WarningCode::DEAD_LETTER_PROPERTIES_TRAVEL, path);
+    record.warn(WarningCode::DeadLetterPropertiesTravel, path);
 }
 
 /// The body from the JavaScript SDK or Service Bus Explorer. The SDK parses JSON bodies, so even its strings may be inexact.
-fn body(node: Node<'_>, variant: VariantId) -> Body {
+fn body(node: Node<'_>, variant: Variant) -> Body {
     if let Some(body) = Body::buffer(node) {
         return body;
     }
     let mut body = Body::string_or(node, Loss::ParsedByTheTool);
-    if variant == VariantId::SDK_PEEK {
+    if variant == Variant::SdkPeek {
         body.lose(Loss::ParsedByTheTool);
     }
     body
@@ -206,7 +206,7 @@ fn is_opaque(node: Node<'_>) -> bool {
 
 fn dotnet_body(message: &Object<'_>, record: &mut Message) -> Content {
     let Some(node) = message.get("body").filter(|node| !is_opaque(*node)) else {
-        record.warn(WarningCode::BODY_NOT_SERIALIZED, message.path_of("Body"));
+        record.warn(WarningCode::BodyNotSerialized, message.path_of("Body"));
         return Content::Absent(Absence::NotInTheExport);
     };
     // Newtonsoft wraps a byte array when it writes type names.
@@ -235,7 +235,7 @@ fn dotnet_body(message: &Object<'_>, record: &mut Message) -> Content {
     let size = message.found("size").filter(|_| body.is_exact && message.has("systemProperties"));
     if let Some(size) = size.filter(|size| size.value.parse() != Ok(body.length)) {
         body.lose(Loss::LengthDiffers);
-        record.warn(WarningCode::LENGTH_IS_NOT_THE_DECLARED_ONE, size.path);
+        record.warn(WarningCode::LengthIsNotTheDeclaredOne, size.path);
     }
     Content::Body(body)
 }

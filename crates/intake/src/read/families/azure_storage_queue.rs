@@ -6,10 +6,10 @@ use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::Trap;
-use crate::{Doubt, FoundIn, Meaning, Message, Place, System, VariantId, WarningCode};
+use crate::{Doubt, FoundIn, Meaning, Message, Place, System, Variant, WarningCode};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::AZURE_STORAGE_QUEUE,
+    system: System::AzureStorageQueue,
     name: "Azure Storage queue",
     recognizes,
     read,
@@ -37,7 +37,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = &item.json()?.clone().ignoring_case();
     let text = first(object, &TEXTS)?;
-    let mut record = Message::new(place, System::AZURE_STORAGE_QUEUE, VariantId::PLAIN);
+    let mut record = Message::new(place, System::AzureStorageQueue, Variant::Plain);
     let body = Body::string_or(object.get(text)?, Loss::ParsedByTheTool);
     record.body = Content::Body(body.at(object.path_of(text)));
     record.broker_id = object.found("messageId").or_else(|| object.found("id"));
@@ -52,6 +52,6 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     if let Some(count) = first(object, &COUNTS) {
         record.count(object, count, Meaning::DeliveriesByTheDeadLetterQueue);
     }
-    record.warn(WarningCode::REASON_MISSING, "");
+    record.warn(WarningCode::ReasonMissing, "");
     Some(record)
 }

@@ -10,11 +10,11 @@ use crate::read::time::Unit;
 use crate::read::veto::Veto;
 use crate::{
     Clocks, Console, Doubt, Found, FoundIn, Meaning, Message, NoCommand, Part, Place, Sign, System, Teller,
-    VariantId, WarningCode,
+    Variant, WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::BULLMQ,
+    system: System::BullMq,
     name: "BullMQ",
     recognizes,
     read,
@@ -40,11 +40,11 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let reason = name("failedReason", "failed_reason");
     let data = object.raw("data").filter(|_| object.has(reason))?;
     let variant = match (is_row, data.is_string()) {
-        (true, _) => VariantId::PLAIN,
-        (false, true) => VariantId::REDIS_HASH,
-        (false, false) => VariantId::BOARD_API,
+        (true, _) => Variant::Plain,
+        (false, true) => Variant::RedisHash,
+        (false, false) => Variant::BoardApi,
     };
-    let mut record = Message::new(place, System::BULLMQ, variant);
+    let mut record = Message::new(place, System::BullMq, variant);
     let body = if is_row {
         Body::span(data, Loss::KeptAsData)
     } else {
@@ -91,7 +91,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         let options = text.as_deref().map_or_else(|| options.object("opts"), |text| Object::of(text, "opts"));
         match options {
             Some(options) => read_options(&options, &mut record),
-            None => record.warn(WarningCode::UNEXPECTED_SHAPE, "opts"),
+            None => record.warn(WarningCode::UnexpectedShape, "opts"),
         }
     }
     let limit = record.attempts.iter().find(|it| it.meaning == Meaning::Limit).map(|it| it.value.max(1));
@@ -136,7 +136,7 @@ fn infer_outcome(job: &Object<'_>, record: &mut Message) {
     } else {
         return;
     }
-    record.warn(WarningCode::JOB_MAY_HAVE_SUCCEEDED, job.path_of("stacktrace"));
+    record.warn(WarningCode::JobMayHaveSucceeded, job.path_of("stacktrace"));
 }
 
 fn trace_count(job: &Object<'_>) -> Option<u64> {

@@ -7,12 +7,12 @@ use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Trap, Unit};
 use crate::{
-    Absence, Doubt, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId, WarningCode,
+    Absence, Doubt, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, Variant, WarningCode,
 };
 use std::borrow::Cow;
 
 pub(super) const FAMILY: Family =
-    Family { system: System::CELERY, name: "Celery", recognizes, read, again: Again::NoTool, pieces: None };
+    Family { system: System::Celery, name: "Celery", recognizes, read, again: Again::NoTool, pieces: None };
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if let Some(headers) = rabbitmq::as_message(item).and_then(rabbitmq::headers) {
@@ -71,14 +71,14 @@ pub(crate) fn tasks_of<'a>(object: &Object<'a>) -> Option<Vec<Node<'a>>> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if let Some(headers) = rabbitmq::as_message(item).and_then(rabbitmq::headers) {
-        let mut record = Message::new(place, System::CELERY, VariantId::IN_RABBITMQ);
+        let mut record = Message::new(place, System::Celery, Variant::InRabbitmq);
         rabbitmq::read_common(object, &mut record)?;
         task(&headers, &mut record);
         return Some(record);
     }
     if sqs::as_message(item).is_some() {
         let wire = sqs::wire_body(item)?;
-        let mut record = Message::new(place, System::CELERY, VariantId::IN_SQS);
+        let mut record = Message::new(place, System::Celery, Variant::InSqs);
         sqs::read_common(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
         sqs::read_origin(item, &mut record);
         let text = plain(wire.text()?)?;
@@ -92,9 +92,9 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         return Some(record);
     }
     if is_monitor_task(object) {
-        return Some(read_monitor_task(object, Message::new(place, System::CELERY, VariantId::MONITOR)));
+        return Some(read_monitor_task(object, Message::new(place, System::Celery, Variant::Monitor)));
     }
-    let mut record = Message::new(place, System::CELERY, VariantId::IN_REDIS);
+    let mut record = Message::new(place, System::Celery, Variant::InRedis);
     envelope(object, &mut record, &[])?;
     Some(record)
 }
@@ -129,7 +129,7 @@ fn envelope(object: &Object<'_>, record: &mut Message, layers: &[Layer]) -> Opti
 fn read_monitor_task(object: &Object<'_>, mut record: Message) -> Message {
     record.nature = Nature::Pointer;
     record.body = Content::Absent(Absence::PointerOnly);
-    record.warn(WarningCode::POINTER_ONLY, "args");
+    record.warn(WarningCode::PointerOnly, "args");
     record.broker_id = object.found("uuid");
     record.operation(object.found("uuid"), FoundIn::Header, Some(Doubt::NamesOneJob));
     record.schema(object.found("name"), FoundIn::Header);
@@ -165,6 +165,6 @@ fn task(headers: &Object<'_>, record: &mut Message) {
         record.expires_at = record.time(headers, "expires", None, None);
     }
     if record.failure.message.is_none() {
-        record.warn(WarningCode::REASON_MISSING, headers.path_of("task"));
+        record.warn(WarningCode::ReasonMissing, headers.path_of("task"));
     }
 }

@@ -7,10 +7,10 @@ use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Trap, Unit};
-use crate::{Absence, Doubt, FoundIn, Message, Part, Place, System, VariantId};
+use crate::{Absence, Doubt, FoundIn, Message, Part, Place, System, Variant};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::CLOUDEVENTS,
+    system: System::CloudEvents,
     name: "CloudEvents",
     recognizes,
     read,
@@ -33,7 +33,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     if !(object.has("id") && object.has("source")) {
         return None;
     }
-    let mut record = Message::new(place, System::CLOUDEVENTS, VariantId::PLAIN);
+    let mut record = Message::new(place, System::CloudEvents, Variant::Plain);
     event(object, &mut record);
     Some(record)
 }

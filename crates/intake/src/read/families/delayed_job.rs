@@ -5,10 +5,10 @@ use crate::read::body::{Body, Loss};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::veto::Veto;
-use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId};
+use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, Variant};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::DELAYED_JOB,
+    system: System::DelayedJob,
     name: "delayed_job",
     recognizes,
     read,
@@ -29,7 +29,7 @@ fn is_first_row(handler: &str) -> bool {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Message::new(place, System::DELAYED_JOB, VariantId::PLAIN);
+    let mut record = Message::new(place, System::DelayedJob, Variant::Plain);
     record.body = Content::Body(Body::string_or(object.get("handler")?, Loss::ParsedByTheTool).at("handler"));
     record.broker_id = object.found("id");
     record.operation(object.found("id"), FoundIn::Broker, Some(Doubt::NamesOneJob));

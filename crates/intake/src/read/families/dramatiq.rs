@@ -7,10 +7,10 @@ use crate::read::json::Object;
 use crate::read::message::{Content, LARGEST};
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Time, Unit};
-use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId};
+use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, Variant};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::DRAMATIQ,
+    system: System::Dramatiq,
     name: "Dramatiq",
     recognizes,
     read,
@@ -31,7 +31,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Message::new(place, System::DRAMATIQ, VariantId::PLAIN);
+    let mut record = Message::new(place, System::Dramatiq, Variant::Plain);
     object.get("actor_name")?;
     record.body = Content::Body(Body::span(object.node(), Loss::PastedSpan).at("body"));
     record.broker_id = object.found("message_id");

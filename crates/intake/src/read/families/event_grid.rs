@@ -6,10 +6,10 @@ use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Trap, Unit};
-use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
+use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, Teller, Variant, WarningCode};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::EVENT_GRID,
+    system: System::EventGrid,
     name: "Azure Event Grid",
     recognizes,
     read,
@@ -63,7 +63,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Message::new(place, System::EVENT_GRID, VariantId::PLAIN);
+    let mut record = Message::new(place, System::EventGrid, Variant::Plain);
     if object.has(OWN.attempts) {
         event(object, &mut record);
         delivery(object, &OWN, &mut record);
@@ -103,6 +103,6 @@ fn delivery(object: &Object<'_>, names: &Names, record: &mut Message) {
     // A consumer that timed out or did not acknowledge may still have processed the event.
     let is_open = |outcome: &str| outcome == "TimedOut" || outcome.contains("not acknowledged");
     if record.failure.class.as_ref().is_some_and(|it| is_open(&it.value)) {
-        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, object.path_of(names.outcome));
+        record.warn(WarningCode::ConsumerMayHaveRun, object.path_of(names.outcome));
     }
 }

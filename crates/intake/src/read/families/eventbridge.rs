@@ -7,10 +7,10 @@ use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Trap, Unit};
-use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, Sign, System, Teller, VariantId, WarningCode};
+use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, Sign, System, Teller, Variant, WarningCode};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::EVENTBRIDGE,
+    system: System::EventBridge,
     name: "Amazon EventBridge",
     recognizes,
     read,
@@ -37,7 +37,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let mut wire = sqs::wire_body(item)?;
-    let mut record = Message::new(place, System::EVENTBRIDGE, VariantId::IN_SQS);
+    let mut record = Message::new(place, System::EventBridge, Variant::InSqs);
     sqs::read_common(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
     record.clocks.dead_lettered = sqs::sent(item, &mut record);
     let attribute = |name: &str| sqs::attribute(item, name);
@@ -54,9 +54,9 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let code = record.failure.class.clone();
     match code {
         Some(code) if retries == Some(0) && NOT_REACHED.contains(&code.value.as_str()) => {
-            record.warn(WarningCode::CONSUMER_NOT_REACHED, code.path);
+            record.warn(WarningCode::ConsumerNotReached, code.path);
         }
-        Some(code) => record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, code.path),
+        Some(code) => record.warn(WarningCode::ConsumerMayHaveRun, code.path),
         None => {}
     }
     if attribute("IS_PAYLOAD_TRUNCATED").is_some_and(|it| it.value.eq_ignore_ascii_case("true")) {

@@ -6,10 +6,10 @@ use crate::read::json::{Object, write_string};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::veto::Veto;
-use crate::{Console, Found, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
+use crate::{Console, Found, Meaning, Message, Part, Place, System, Teller, Variant, WarningCode};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::GOOD_JOB,
+    system: System::GoodJob,
     name: "GoodJob",
     recognizes,
     read,
@@ -44,8 +44,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let root = item.json()?;
     let dashboard_row = root.object(DASHBOARD_ROW);
     let object = dashboard_row.as_ref().unwrap_or(root);
-    let variant = if dashboard_row.is_some() { VariantId::MONITOR } else { VariantId::PLAIN };
-    let mut record = Message::new(place, System::GOOD_JOB, variant);
+    let variant = if dashboard_row.is_some() { Variant::Monitor } else { Variant::Plain };
+    let mut record = Message::new(place, System::GoodJob, variant);
     let mut is_first_run = false;
     let mut read_params = |job: &Object<'_>| {
         active_job::read(job, &mut record);
@@ -63,7 +63,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.broker_id = object.found("id");
     // The database stores this enum as a number.
     if let Some(event) = object.found("error_event").filter(|it| matches!(&*it.value, "0" | "interrupted")) {
-        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, event.path);
+        record.warn(WarningCode::ConsumerMayHaveRun, event.path);
     }
     if object.value("executions_count").is_some() {
         record.attempts.clear();

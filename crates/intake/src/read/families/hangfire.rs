@@ -4,10 +4,10 @@ use super::{Again, Family, read_json_column};
 use crate::read::body::{Body, Loss};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
-use crate::{Doubt, FoundIn, Message, Part, Place, System, Teller, VariantId};
+use crate::{Doubt, FoundIn, Message, Part, Place, System, Teller, Variant};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::HANGFIRE,
+    system: System::Hangfire,
     name: "Hangfire",
     recognizes,
     read,
@@ -24,7 +24,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = &item.json()?.clone().ignoring_case();
-    let mut record = Message::new(place, System::HANGFIRE, VariantId::PLAIN);
+    let mut record = Message::new(place, System::Hangfire, Variant::Plain);
     let body = Body::string_or(object.get("Arguments")?, Loss::ParsedByTheTool);
     record.body = Content::Body(body.at(object.path_of("Arguments")));
     record.broker_id = object.found("Id");

@@ -8,12 +8,12 @@ use crate::read::paste::Piece;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::Unit;
 use crate::{
-    Absence, Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode,
+    Absence, Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, Variant, WarningCode,
 };
 use std::borrow::Cow;
 
 pub(super) const FAMILY: Family = Family {
-    system: System::IBM_MQ,
+    system: System::IbmMq,
     name: "IBM MQ",
     recognizes,
     read,
@@ -240,7 +240,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let Item::Text(text) = item else { return None };
     let mut message = Dump::of(text);
     message.field("Format").or_else(|| message.field("MsgId"))?;
-    let mut record = Message::new(place, System::IBM_MQ, VariantId::PLAIN);
+    let mut record = Message::new(place, System::IbmMq, Variant::Plain);
     record.broker_id = message.field("MsgId");
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
     record.operation(message.field("CorrelId"), FoundIn::Header, Some(Doubt::MayBeShared));
@@ -257,7 +257,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     }
     if !(data.len() >= HEADER && data.starts_with(b"DLH ") && number(&data, 4) == Some(1)) {
         // The header may be in EBCDIC, as on z/OS.
-        record.warn(WarningCode::HEADER_NOT_READABLE, "MQDLH");
+        record.warn(WarningCode::HeaderNotReadable, "MQDLH");
         record.body = Content::Absent(Absence::NotInTheExport);
         return Some(record);
     }

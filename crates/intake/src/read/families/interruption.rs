@@ -5,21 +5,21 @@ use crate::{Found, Message, System, WarningCode};
 
 /// Text that each system puts in such an error.
 const MARKERS: &[(System, &[&str])] = &[
-    (System::ASYNQ, &["lease expired", "deadline exceeded"]),
-    (System::AZURE_SERVICE_BUS, &["LockLost"]),
-    (System::BULLMQ, &["job stalled", "Unexpected exit code"]),
-    (System::CELERY, &["WorkerLostError", "TimeLimitExceeded"]),
-    (System::DELAYED_JOB, &["Delayed::Worker.max_run_time", "SIGTERM"]),
-    (System::DRAMATIQ, &["TimeLimitExceeded", "shutdown.Shutdown"]),
-    (System::GOOD_JOB, &["GoodJob::Interrupt", "Interrupted after starting"]),
-    (System::HANGFIRE, &["OperationCanceledException", "TaskCanceledException"]),
-    (System::OBAN, &["Oban.TimeoutError", "Oban.CrashError"]),
-    (System::RESQUE, &["TermException"]),
-    (System::RIVER, &["Stuck job rescued", "deadline exceeded", "context canceled"]),
-    (System::RQ, &["AbandonedJobError", "JobTimeoutException", "terminated unexpectedly"]),
-    (System::SIDEKIQ, &["Sidekiq::Shutdown"]),
+    (System::Asynq, &["lease expired", "deadline exceeded"]),
+    (System::AzureServiceBus, &["LockLost"]),
+    (System::BullMq, &["job stalled", "Unexpected exit code"]),
+    (System::Celery, &["WorkerLostError", "TimeLimitExceeded"]),
+    (System::DelayedJob, &["Delayed::Worker.max_run_time", "SIGTERM"]),
+    (System::Dramatiq, &["TimeLimitExceeded", "shutdown.Shutdown"]),
+    (System::GoodJob, &["GoodJob::Interrupt", "Interrupted after starting"]),
+    (System::Hangfire, &["OperationCanceledException", "TaskCanceledException"]),
+    (System::Oban, &["Oban.TimeoutError", "Oban.CrashError"]),
+    (System::Resque, &["TermException"]),
+    (System::River, &["Stuck job rescued", "deadline exceeded", "context canceled"]),
+    (System::Rq, &["AbandonedJobError", "JobTimeoutException", "terminated unexpectedly"]),
+    (System::Sidekiq, &["Sidekiq::Shutdown"]),
     (
-        System::SOLID_QUEUE,
+        System::SolidQueue,
         &["SolidQueue::Processes::", "ProcessExitError", "ProcessPrunedError", "ProcessMissingError"],
     ),
 ];
@@ -33,7 +33,7 @@ fn is_interruption(system: System, error: &Found) -> bool {
 pub(crate) fn check_failure(message: &mut Message) {
     let mut errors = message.failure.class.iter().chain(&message.failure.message);
     if let Some(error) = errors.find(|error| is_interruption(message.system, error)) {
-        message.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, error.path.clone());
+        message.warn(WarningCode::ConsumerMayHaveRun, error.path.clone());
     }
 }
 
@@ -42,13 +42,13 @@ pub(super) fn check_history(errors: &[Node<'_>], message: &mut Message) {
     let errors = errors.iter().enumerate();
     let mut errors = errors.filter_map(|(index, it)| it.object(format!("errors[{index}]"))?.found("error"));
     if let Some(error) = errors.rfind(|error| is_interruption(message.system, error)) {
-        message.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, error.path);
+        message.warn(WarningCode::ConsumerMayHaveRun, error.path);
     }
 }
 
 /// Warns if a count of interruptions is present and not zero.
 pub(super) fn check_count(count: Option<Found>, message: &mut Message) {
     if let Some(count) = count.filter(|count| count.value != "0") {
-        message.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, count.path);
+        message.warn(WarningCode::ConsumerMayHaveRun, count.path);
     }
 }

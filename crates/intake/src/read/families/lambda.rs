@@ -7,11 +7,11 @@ use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Trap, Unit};
 use crate::{
-    Absence, Doubt, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId, WarningCode,
+    Absence, Doubt, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, Variant, WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::LAMBDA,
+    system: System::Lambda,
     name: "AWS Lambda",
     recognizes,
     read,
@@ -53,12 +53,12 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if is_destination(object) {
-        let mut record = Message::new(place, System::LAMBDA, VariantId::INVOCATION);
+        let mut record = Message::new(place, System::Lambda, Variant::Invocation);
         destination(object, &mut record);
         return Some(record);
     }
     let wire = sqs::wire_body(item)?;
-    let mut record = Message::new(place, System::LAMBDA, VariantId::IN_SQS);
+    let mut record = Message::new(place, System::Lambda, Variant::InSqs);
     sqs::read_common(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
     record.clocks.dead_lettered = sqs::sent(item, &mut record);
     if is_function_queue(item) {
@@ -100,7 +100,7 @@ fn destination(object: &Object<'_>, record: &mut Message) {
         record.failure.told_by = Some(Teller::Consumer);
     }
     if response.is_some_and(|it| it.has("functionError")) {
-        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, object.path_of("responseContext.functionError"));
+        record.warn(WarningCode::ConsumerMayHaveRun, object.path_of("responseContext.functionError"));
     }
     if let Some(payload) = object.raw("requestPayload") {
         let body = Body::span(payload, Loss::ParsedByTheTool).at(object.path_of("requestPayload"));
@@ -108,10 +108,10 @@ fn destination(object: &Object<'_>, record: &mut Message) {
     }
     if let Some((name, batch)) = BATCHES.iter().find_map(|name| Some((*name, object.object(name)?))) {
         record.variant =
-            if record.variant == VariantId::INVOCATION { VariantId::STREAM_BATCH } else { record.variant };
+            if record.variant == Variant::Invocation { Variant::StreamBatch } else { record.variant };
         record.nature = Nature::Pointer;
         record.body = Content::Absent(Absence::PointerOnly);
-        record.warn(WarningCode::POINTER_ONLY, object.path_of(name));
+        record.warn(WarningCode::PointerOnly, object.path_of(name));
         record.count(&batch, "batchSize", Meaning::BatchSize);
         let trap = Some(Trap::AcceptedByTheBroker);
         record.clocks.created =

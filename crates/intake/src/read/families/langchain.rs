@@ -11,7 +11,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 pub(super) const FAMILY: Family = Family {
-    system: System::LANGCHAIN,
+    system: System::LangChain,
     name: "LangChain",
     recognizes,
     read,
@@ -60,7 +60,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let call = item.json()?;
     recognizes(item)?;
-    Some(record(call, place, System::LANGCHAIN, call.found("id")))
+    Some(record(call, place, System::LangChain, call.found("id")))
 }
 
 /// The message for a call. If a reviewer edited the call, it has the tool and arguments that ran.

@@ -5,10 +5,10 @@ use super::tool_calls::{RESULT, THREAD};
 use super::{Again, Family, langchain};
 use crate::read::json::{Node, Object};
 use crate::read::recognize::{DetectionReason, Item};
-use crate::{Doubt, FoundIn, Message, Nature, Part, Place, System, Teller, VariantId, WarningCode};
+use crate::{Doubt, FoundIn, Message, Nature, Part, Place, System, Teller, Variant, WarningCode};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::LANGGRAPH,
+    system: System::LangGraph,
     name: "LangGraph",
     recognizes,
     read,
@@ -41,7 +41,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     recognizes(item).or_else(|| (langchain::FAMILY.recognizes)(item))?;
     let interrupt = object.found(INTERRUPT);
     let id = object.found("id").filter(|_| interrupt.is_none());
-    let mut message = langchain::record(object, place, System::LANGGRAPH, id);
+    let mut message = langchain::record(object, place, System::LangGraph, id);
     message.operation(interrupt.clone(), FoundIn::Broker, Some(Doubt::NamesOneJob));
     message.operation(object.found(THREAD), FoundIn::Broker, Some(Doubt::MayBeShared));
     if let Some(interrupt) = interrupt {
@@ -61,9 +61,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
 
 /// The record for a thread with no pending call. It describes the run and cannot be redriven.
 fn state(object: &Object<'_>, place: Place) -> Message {
-    let mut record = Message::new(place, System::LANGGRAPH, VariantId::PLAIN);
+    let mut record = Message::new(place, System::LangGraph, Variant::Plain);
     record.nature = Nature::Related;
-    record.is_shown_alone = true;
     record.clocks.created = record.time(object, "created_at", None, None);
     if let Some(checkpoint) = checkpoint(object) {
         record.operation(checkpoint.found(THREAD), FoundIn::Broker, Some(Doubt::MayBeShared));
@@ -74,7 +73,7 @@ fn state(object: &Object<'_>, place: Place) -> Message {
         let task = task.object(format!("tasks[{at}]"));
         let Some(error) = task.as_ref().and_then(|it| it.found("error")) else { continue };
         record.origin(Part::Worker, task.and_then(|it| it.found("name")));
-        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, error.path.as_str());
+        record.warn(WarningCode::ConsumerMayHaveRun, error.path.as_str());
         record.failure.message.get_or_insert(error);
         record.failure.told_by = Some(Teller::Consumer);
     }

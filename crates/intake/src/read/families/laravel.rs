@@ -8,12 +8,12 @@ use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::Trap;
 use crate::{
-    Console, Count, Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId,
+    Console, Count, Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, Variant,
     WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::LARAVEL,
+    system: System::Laravel,
     name: "Laravel",
     recognizes,
     read,
@@ -42,7 +42,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Message::new(place, System::LARAVEL, VariantId::PLAIN);
+    let mut record = Message::new(place, System::Laravel, Variant::Plain);
     let body = Body::string_or(object.get("payload")?, Loss::ParsedByTheTool).at("payload");
     record.broker_id = object.found("uuid").or_else(|| object.found("id"));
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::NamesOneJob));
@@ -72,7 +72,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
                     meaning: Meaning::AttemptsMade,
                     of: None,
                 }),
-                Err(_) => record.warn(WarningCode::NOT_A_COUNT, before.path),
+                Err(_) => record.warn(WarningCode::NotACount, before.path),
             }
         }
     }
@@ -90,7 +90,7 @@ fn failure(object: &Object<'_>, record: &mut Message) -> bool {
     let of = |value: &str| Found { value: value.to_owned(), path: path.clone() };
     let exceeded_max_attempts = class.ends_with("MaxAttemptsExceededException");
     if exceeded_max_attempts || class.ends_with("TimeoutExceededException") {
-        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, path.as_str());
+        record.warn(WarningCode::ConsumerMayHaveRun, path.as_str());
     }
     record.failure.class = Some(of(class));
     record.failure.message = (!message.is_empty()).then(|| of(message));

@@ -7,11 +7,11 @@ use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Time, Trap, Unit};
 use crate::{
-    Doubt, Found, FoundIn, Meaning, Message, Part, Place, Sign, System, Teller, VariantId, WarningCode,
+    Doubt, Found, FoundIn, Meaning, Message, Part, Place, Sign, System, Teller, Variant, WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::MASSTRANSIT,
+    system: System::MassTransit,
     name: "MassTransit",
     recognizes,
     read,
@@ -58,7 +58,7 @@ fn fault<'o>(headers: &'o Object<'_>) -> Option<&'o str> {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     if let Some(object) = rabbitmq::as_message(item) {
-        let mut record = Message::new(place, System::MASSTRANSIT, VariantId::IN_RABBITMQ);
+        let mut record = Message::new(place, System::MassTransit, Variant::InRabbitmq);
         rabbitmq::read_common(object, &mut record)?;
         let headers = rabbitmq::headers(object);
         if let Some(headers) = &headers {
@@ -70,7 +70,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         return Some(record);
     }
     let wire = sqs::wire_body(item)?;
-    let mut record = Message::new(place, System::MASSTRANSIT, VariantId::IN_SQS);
+    let mut record = Message::new(place, System::MassTransit, Variant::InSqs);
     sqs::read_common(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
     sqs::read_origin(item, &mut record);
     record.body = Content::Body(wire);
@@ -111,7 +111,7 @@ fn faults(found: &dyn Fn(&str) -> Option<Found>, record: &mut Message) {
 fn skipped(object: &Object<'_>, record: &mut Message) {
     let is_skipped = object.value("exchange").is_some_and(|it| it.ends_with("_skipped"));
     if is_skipped || record.failure.condition.as_ref().is_some_and(|it| it.value == "dead-letter") {
-        record.warn(WarningCode::NO_CONSUMER_FOR_THE_KIND, "exchange");
+        record.warn(WarningCode::NoConsumerForTheKind, "exchange");
     }
 }
 

@@ -12,7 +12,7 @@ use crate::{Absence, Message, Place, System};
 use std::borrow::Cow;
 
 pub(super) const FAMILY: Family =
-    Family { system: System::MCP, name: "MCP", recognizes, read, again: Again::NoTool, pieces: Some(pieces) };
+    Family { system: System::Mcp, name: "MCP", recognizes, read, again: Again::NoTool, pieces: Some(pieces) };
 
 const CALL: &str = "tools/call";
 
@@ -49,7 +49,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let body = params.get("arguments").map_or(Content::Absent(Absence::NotInTheExport), |node| {
         Content::Body(Body::span(node, Loss::PastedSpan).at(params.path_of("arguments")))
     });
-    Some(tool_calls::record(object, place, System::MCP, object.found("id"), params.found("name"), body))
+    Some(tool_calls::record(object, place, System::Mcp, object.found("id"), params.found("name"), body))
 }
 
 /// Extracts the JSON-RPC messages from log lines, each with its line's timestamp; `None` if there is no tool call.

@@ -205,7 +205,7 @@ pub(crate) fn warn_duplicate_keys(object: &Object<'_>, record: &mut Message) {
         {
             envelope.lose(Loss::DuplicateMember);
         }
-        record.warn(WarningCode::DUPLICATE_MEMBER, path);
+        record.warn(WarningCode::DuplicateMember, path);
     }
 }
 
@@ -221,7 +221,7 @@ fn read_script_fields(object: &Object<'_>, record: &mut Message) {
                 record.clocks.broker_deletes =
                     Some(Time { micros_since_epoch, source: ends.path, unit, trap: None });
             }
-            None => record.warn(WarningCode::NOT_A_TIME, ends.path),
+            None => record.warn(WarningCode::NotATime, ends.path),
         }
     }
 }

@@ -10,12 +10,12 @@ use crate::read::paste::Piece;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Time, Trap, Unit};
 use crate::{
-    Absence, Doubt, Flaw, Found, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId,
+    Absence, Doubt, Flaw, Found, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, Variant,
     WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::NATS,
+    system: System::Nats,
     name: "NATS JetStream",
     recognizes,
     read,
@@ -43,15 +43,15 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if let Some(message) = object.object("message").filter(|message| message.has("seq")) {
-        return Some(stored(&message, Message::new(place, System::NATS, VariantId::STORED_MESSAGE)));
+        return Some(stored(&message, Message::new(place, System::Nats, Variant::StoredMessage)));
     }
     if object.has("seq") {
-        return Some(stored(object, Message::new(place, System::NATS, VariantId::STORED_MESSAGE)));
+        return Some(stored(object, Message::new(place, System::Nats, Variant::StoredMessage)));
     }
     if !object.has("stream") {
         return None;
     }
-    let mut record = Message::new(place, System::NATS, VariantId::ADVISORY);
+    let mut record = Message::new(place, System::Nats, Variant::Advisory);
     record.nature = Nature::Pointer;
     record.body = Content::Absent(Absence::PointerOnly);
     record.broker_id = object.found("id");
@@ -68,10 +68,10 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.failure.told_by = Some(Teller::Broker);
     record.failure.condition = object.found("type");
     if record.failure.message.is_none() {
-        record.warn(WarningCode::REASON_MISSING, "reason");
+        record.warn(WarningCode::ReasonMissing, "reason");
     }
-    record.warn(WarningCode::POINTER_ONLY, "stream_seq");
-    record.warn(WarningCode::JOIN_BY_STREAM_AND_SEQUENCE, "stream_seq");
+    record.warn(WarningCode::PointerOnly, "stream_seq");
+    record.warn(WarningCode::JoinByStreamAndSequence, "stream_seq");
     Some(record)
 }
 
@@ -108,13 +108,13 @@ fn stored(message: &Object<'_>, mut record: Message) -> Message {
     record.origin(Part::Topic, message.found("subject"));
     record.origin(Part::Offset, message.found("seq"));
     record.broker_id = message.found("seq");
-    record.warn(WarningCode::JOIN_BY_STREAM_AND_SEQUENCE, message.path_of("seq"));
-    record.warn(WarningCode::REASON_MISSING, "");
+    record.warn(WarningCode::JoinByStreamAndSequence, message.path_of("seq"));
+    record.warn(WarningCode::ReasonMissing, "");
     let path = message.path_of("hdrs");
     if let Some(block) = message.value("hdrs") {
         match standard_base64(&block).and_then(|bytes| String::from_utf8(bytes).ok()) {
             Some(block) => headers(&block, &path, &mut record),
-            None => record.warn(WarningCode::HEADER_NOT_READABLE, path),
+            None => record.warn(WarningCode::HeaderNotReadable, path),
         }
     }
     record.operation(message.found("subject"), FoundIn::Header, Some(Doubt::MayBeShared));

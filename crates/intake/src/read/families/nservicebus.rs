@@ -9,12 +9,12 @@ use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Trap, Unit};
 use crate::{
     Absence, Doubt, Found, FoundIn, Meaning, Message, Nature, Part, Place, Schema, Sign, System, Teller,
-    VariantId, WarningCode,
+    Variant, WarningCode,
 };
 use std::borrow::Cow;
 
 pub(super) const FAMILY: Family = Family {
-    system: System::NSERVICEBUS,
+    system: System::NServiceBus,
     name: "NServiceBus",
     recognizes,
     read,
@@ -58,24 +58,24 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
-    let record = |variant| Message::new(place, System::NSERVICEBUS, variant);
+    let record = |variant| Message::new(place, System::NServiceBus, variant);
     let object = match item {
-        Item::Text(text) => return text_record(text, record(VariantId::HEADER_TEXT)),
+        Item::Text(text) => return text_record(text, record(Variant::HeaderText)),
         Item::Json(object, _) => object,
     };
     if is_envelope(object) {
-        let mut record = record(VariantId::PLAIN);
+        let mut record = record(Variant::Plain);
         envelope(object, &mut record, &[]);
         return Some(record);
     }
     if let Some(headers) = rabbitmq::headers(object) {
-        let mut record = record(VariantId::IN_RABBITMQ);
+        let mut record = record(Variant::InRabbitmq);
         rabbitmq::read_common(object, &mut record)?;
         read_headers(&Headers::of(&headers), &mut record);
         return Some(record);
     }
     let wire = sqs::wire_body(item)?;
-    let mut record = record(VariantId::IN_SQS);
+    let mut record = record(Variant::InSqs);
     sqs::read_common(item, &wire, &mut record, Meaning::ViewsOfTheDeadLetterQueue);
     record.clocks.dead_lettered = sqs::sent(item, &mut record);
     if sqs::has_source(item) {
@@ -93,8 +93,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         // The transport fetches the body from S3, so the envelope is all that a redrive sends.
         if record.nature == Nature::Pointer {
             (record.nature, record.body) = (Nature::Message, Content::Body(wire.clone()));
-            for warning in record.warnings.iter_mut().filter(|it| it.code == WarningCode::POINTER_ONLY) {
-                warning.code = WarningCode::BODY_IN_S3;
+            for warning in record.warnings.iter_mut().filter(|it| it.code == WarningCode::PointerOnly) {
+                warning.code = WarningCode::BodyInS3;
             }
         }
         record.envelope = Some(wire);
@@ -114,7 +114,7 @@ fn envelope(object: &Object<'_>, record: &mut Message, layers: &[Layer]) {
         (None, Some(key)) => {
             record.nature = Nature::Pointer;
             record.body = Content::Absent(Absence::PointerOnly);
-            record.warn(WarningCode::POINTER_ONLY, key.path);
+            record.warn(WarningCode::PointerOnly, key.path);
         }
         (None, None) => {
             let empty = Body::exact(Vec::new(), vec![Layer::Base64]);

@@ -6,12 +6,12 @@ use crate::read::json::{Node, Object};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::{
-    Console, Count, Doubt, Found, FoundIn, Meaning, Message, NoCommand, Part, Place, System, Teller,
-    VariantId, WarningCode,
+    Console, Count, Doubt, Found, FoundIn, Meaning, Message, NoCommand, Part, Place, System, Teller, Variant,
+    WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::OBAN,
+    system: System::Oban,
     name: "Oban",
     recognizes,
     read,
@@ -25,7 +25,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Message::new(place, System::OBAN, VariantId::PLAIN);
+    let mut record = Message::new(place, System::Oban, Variant::Plain);
     let mut body = Body::string_or(object.get("args")?, Loss::KeptAsData).at("args");
     body.lose(Loss::KeptAsData);
     record.body = Content::Body(body);
@@ -48,7 +48,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.put_aside = record.clocks.dead_lettered.as_ref().map(|time| time.source.clone());
     record.count(object, "attempt", Meaning::AttemptsMade);
     record.count(object, "max_attempts", Meaning::Limit);
-    record.warn(WarningCode::COMPARE_THE_LIMIT, "max_attempts");
+    record.warn(WarningCode::CompareTheLimit, "max_attempts");
     record.origin(Part::Queue, object.found("queue"));
     record.schema(object.found("worker"), FoundIn::Header);
     record.origin(Part::Worker, object.found("worker"));

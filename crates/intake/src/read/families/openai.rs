@@ -10,7 +10,7 @@ use crate::{Message, Place, System};
 use std::borrow::Cow;
 
 pub(super) const FAMILY: Family =
-    Family { system: System::OPENAI, name: "OpenAI", recognizes, read, again: Again::NoTool, pieces: None };
+    Family { system: System::OpenAi, name: "OpenAI", recognizes, read, again: Again::NoTool, pieces: None };
 
 /// The keys for a call ID in the two APIs and in the Agents SDK for JavaScript.
 const IDS: [&str; 3] = ["call_id", "callId", "id"];
@@ -61,7 +61,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
-    record(item, place, System::OPENAI)
+    record(item, place, System::OpenAi)
 }
 
 /// Reads a call as a message of `system`. The Agents SDK parser uses this too.

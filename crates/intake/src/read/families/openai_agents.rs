@@ -9,7 +9,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::OPENAI_AGENTS,
+    system: System::OpenAiAgents,
     name: "OpenAI Agents",
     recognizes,
     read,
@@ -117,9 +117,9 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let call = item.json()?;
-    let mut message = openai::record(item, place, System::OPENAI_AGENTS)?;
+    let mut message = openai::record(item, place, System::OpenAiAgents)?;
     if call.get(APPROVED_BY_NAME).is_some() {
-        message.warn(WarningCode::APPROVED_BY_NAME, APPROVED_BY_NAME);
+        message.warn(WarningCode::ApprovedByName, APPROVED_BY_NAME);
     }
     if let Some(progress) = call.object(PROGRESS) {
         match stage(progress.node()) {
@@ -127,7 +127,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
                 message.not_dead(progress.found("completed"));
             }
             Some(Stage::Started) => {
-                message.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, progress.path_of("completed"));
+                message.warn(WarningCode::ConsumerMayHaveRun, progress.path_of("completed"));
             }
             _ => {}
         }

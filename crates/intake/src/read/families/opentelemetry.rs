@@ -13,7 +13,7 @@ use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::OPENTELEMETRY,
+    system: System::OpenTelemetry,
     name: "OpenTelemetry",
     recognizes,
     read,
@@ -201,7 +201,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     recognizes(item)?;
     let (id, tool) = (call.found(ID[0]), call.found(TOOL[0]));
     let arguments = tool_calls::arguments(call, &ARGUMENTS);
-    let mut message = tool_calls::record(call, place, System::OPENTELEMETRY, id, tool, arguments);
+    let mut message = tool_calls::record(call, place, System::OpenTelemetry, id, tool, arguments);
     message.trace_id = call.found(TRACE[0]);
     Some(message)
 }

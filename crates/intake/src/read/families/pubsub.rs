@@ -6,10 +6,10 @@ use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Trap, Unit};
-use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
+use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, Teller, Variant, WarningCode};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::PUBSUB,
+    system: System::PubSub,
     name: "Google Cloud Pub/Sub",
     recognizes,
     read,
@@ -50,11 +50,11 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = &item.json()?.clone().ignoring_case();
     let message = object.object("message").or_else(|| client_marker(object).map(|_| object.clone()))?;
     let variant = if object.has("ackId") || object.has("ack_id") || !object.has("message") {
-        VariantId::PULL
+        Variant::Pull
     } else {
-        VariantId::PUSH
+        Variant::Push
     };
-    let mut record = Message::new(place, System::PUBSUB, variant);
+    let mut record = Message::new(place, System::PubSub, variant);
     // Protobuf's JSON mapping omits an empty `data` field.
     record.body = match message.get("data") {
         Some(node) => content(
@@ -92,7 +92,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         record.failure.message = source.found(&named("DeliveryErrorMessage"));
         record.failure.told_by = record.failure.message.is_some().then_some(Teller::Transport);
         if record.failure.message.is_none() {
-            record.warn(WarningCode::REASON_MISSING, source.path_of(&named("DeliveryErrorMessage")));
+            record.warn(WarningCode::ReasonMissing, source.path_of(&named("DeliveryErrorMessage")));
         }
     } else {
         record.clocks.created =

@@ -8,11 +8,11 @@ use crate::read::message::Content;
 use crate::read::paste::Piece;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Trap, Unit};
-use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, VariantId};
+use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Variant};
 use std::borrow::Cow;
 
 pub(super) const FAMILY: Family = Family {
-    system: System::PULSAR,
+    system: System::Pulsar,
     name: "Apache Pulsar",
     recognizes,
     read,
@@ -62,7 +62,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let (head, content) = text.strip_prefix(BOUNDARY)?.split_once("], content:")?;
     let (head, properties) = head.split_once("], properties:[")?;
     let (times, key) = head.split_once("key:[")?;
-    let mut record = Message::new(place, System::PULSAR, VariantId::PLAIN);
+    let mut record = Message::new(place, System::Pulsar, Variant::Plain);
     let mut body = Body::exact(content.as_bytes().to_vec(), vec![Layer::TextLine]).at("content");
     // Extra lines may be client log output, and the tool reformats a message that has a schema.
     if content.contains('\n') || (content.starts_with('{') && Node::of(content).is_none()) {

@@ -7,7 +7,7 @@ use crate::read::recognize::{DetectionReason, Item};
 use crate::{Message, Place, System};
 
 pub(super) const FAMILY: Family = Family {
-    system: System::PYDANTIC_AI,
+    system: System::PydanticAi,
     name: "Pydantic AI",
     recognizes,
     read,
@@ -45,7 +45,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(tool_calls::record(
         call,
         place,
-        System::PYDANTIC_AI,
+        System::PydanticAi,
         id,
         tool,
         tool_calls::arguments(call, &["args"]),

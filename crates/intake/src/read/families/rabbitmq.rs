@@ -8,11 +8,11 @@ use crate::read::json::{Node, Object, write_string};
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Trap, Unit};
 use crate::{
-    Doubt, Found, FoundIn, Meaning, Message, Part, Place, Sign, System, Teller, VariantId, WarningCode,
+    Doubt, Found, FoundIn, Meaning, Message, Part, Place, Sign, System, Teller, Variant, WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::RABBITMQ,
+    system: System::RabbitMq,
     name: "RabbitMQ",
     recognizes,
     read,
@@ -78,7 +78,7 @@ pub(super) fn headers<'a>(object: &Object<'a>) -> Option<Object<'a>> {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = as_message(item)?;
-    let mut record = Message::new(place, System::RABBITMQ, VariantId::PLAIN);
+    let mut record = Message::new(place, System::RabbitMq, Variant::Plain);
     read_common(object, &mut record)?;
     if let Some(headers) = headers(object) {
         read_producer_headers(&mut record, &headers);
@@ -171,7 +171,7 @@ fn check_length(mut body: Body, object: &Object<'_>, record: &mut Message) -> Bo
     let declared: Option<u64> = object.value("payload_bytes").and_then(|it| it.parse().ok());
     if let Some(declared) = declared.filter(|declared| *declared != body.length) {
         body.lose(if declared > body.length { Loss::Truncated } else { Loss::LengthDiffers });
-        record.warn(WarningCode::LENGTH_IS_NOT_THE_DECLARED_ONE, "payload_bytes");
+        record.warn(WarningCode::LengthIsNotTheDeclaredOne, "payload_bytes");
     }
     body
 }
@@ -211,7 +211,7 @@ fn deaths(headers: &Object<'_>, record: &mut Message) {
         record.sign(Sign::MovedByAShovel, headers.path_of(name), text);
     }
     if let Some(newest) = entries.first() {
-        record.warn(WarningCode::COUNT_RESTARTS_ON_REPUBLISH, path);
+        record.warn(WarningCode::CountRestartsOnRepublish, path);
         let is_only = newest.value("count").as_deref() == Some("1");
         let trap = (!is_only).then_some(Trap::FirstOfItsKind);
         // The Node.js client prints a time as `{"!":"timestamp","value":…}`.
@@ -268,7 +268,7 @@ fn counts(headers: &Object<'_>, deaths: &[Object<'_>], record: &mut Message) {
     let at_a_limit = deaths.first().and_then(|it| it.value("reason")).as_deref() == Some("delivery_limit");
     let least = if at_a_limit { 1 } else { DEFAULT_DELIVERY_LIMIT };
     if is_dead && deliveries.is_some_and(|count| count >= least) {
-        record.warn(WarningCode::NEXT_LOOK_MAY_DELETE, headers.path_of("x-delivery-count"));
+        record.warn(WarningCode::NextLookMayDelete, headers.path_of("x-delivery-count"));
     }
 }
 
@@ -293,7 +293,7 @@ fn rebus(headers: &Object<'_>, record: &mut Message) {
     if !headers.members().any(|(name, _)| name.starts_with("rbs2-")) {
         return;
     }
-    record.variant = VariantId::REBUS;
+    record.variant = Variant::Rebus;
     record.operation(headers.found("rbs2-msg-id"), FoundIn::Header, None);
     record.operation(headers.found("rbs2-corr-id"), FoundIn::Header, Some(Doubt::MayBeShared));
     record.schema(headers.found("rbs2-msg-type"), FoundIn::Header);
@@ -323,7 +323,7 @@ fn easynetq(record: &mut Message) {
     else {
         return;
     };
-    record.variant = VariantId::EASYNETQ;
+    record.variant = Variant::EasyNetQ;
     let layers = [Layer::JsonString, Layer::HeadersEnvelope];
     let mut body =
         Body::string_or(message, Loss::ParsedByTheTool).with_layers(&layers).at(report.path_of("Message"));
@@ -385,7 +385,7 @@ fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
     let command = format!(
         "payload=$(base64 < {file}) &&\n{{ printf %s {message}\n  printf %s \"$payload\" | tr -d '\\n'\n  printf %s '\"}}'; }} |\n  curl -fsS -u \"$RABBITMQ_USER\" -H 'content-type: application/json' --data-binary @- \"$MANAGEMENT_URL/api/exchanges/$(printf %s \"$VHOST\" | sed 's|/|%2F|g')/amq.default/publish\" |\n  jq -es '.[0].routed == true'"
     );
-    let is_in_danger = record.warnings.iter().any(|it| it.code == WarningCode::NEXT_LOOK_MAY_DELETE);
+    let is_in_danger = record.warnings.iter().any(|it| it.code == WarningCode::NextLookMayDelete);
     let copy = if is_in_danger { Caveat::NextLookMayDelete } else { Caveat::CopyNotMove };
     let caveats = [Caveat::HeadersAsShown, copy, Caveat::OrderIsLost, Caveat::CountOfTries];
     Ok(Resend::shell(command, &caveats))

@@ -9,11 +9,11 @@ use crate::read::paste::Piece;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::redis_reply::unquote;
 use crate::read::time::{Trap, Unit};
-use crate::{Doubt, Found, FoundIn, Message, Place, System, VariantId, WarningCode};
+use crate::{Doubt, Found, FoundIn, Message, Place, System, Variant, WarningCode};
 use std::borrow::Cow;
 
 pub(super) const FAMILY: Family = Family {
-    system: System::REDIS_STREAM,
+    system: System::RedisStream,
     name: "Redis stream",
     recognizes,
     read,
@@ -96,7 +96,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let Item::Text(text) = item else { return None };
     let (id, fields) = entry(Node::of(text)?)?;
-    let mut record = Message::new(place, System::REDIS_STREAM, VariantId::PLAIN);
+    let mut record = Message::new(place, System::RedisStream, Variant::Plain);
     let values = fields.items()?;
     let pairs = values.as_chunks::<2>().0;
     // A single field's value is the body. With several fields, the whole list is the body.
@@ -116,6 +116,6 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.clocks.dead_lettered = record.time_of(&time, unit, Some(Trap::PublishedAgain));
     record.broker_id = Some(Found { value: id.into_owned(), path: "id".to_owned() });
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
-    record.warn(WarningCode::REASON_MISSING, "");
+    record.warn(WarningCode::ReasonMissing, "");
     Some(record)
 }

@@ -5,11 +5,11 @@ use crate::read::body::{Body, Loss};
 use crate::read::json::{Node, Scalar};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
-use crate::{Found, FoundIn, Message, Part, Place, Sign, System, Teller, VariantId, WarningCode};
+use crate::{Found, FoundIn, Message, Part, Place, Sign, System, Teller, Variant, WarningCode};
 use std::borrow::Cow;
 
 pub(super) const FAMILY: Family =
-    Family { system: System::RESQUE, name: "Resque", recognizes, read, again: Again::NoTool, pieces: None };
+    Family { system: System::Resque, name: "Resque", recognizes, read, again: Again::NoTool, pieces: None };
 
 const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
@@ -21,12 +21,12 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     let payload = object.object("payload")?;
-    let mut record = Message::new(place, System::RESQUE, VariantId::PLAIN);
+    let mut record = Message::new(place, System::Resque, Variant::Plain);
     let arguments = payload.get("args")?;
     record.body = Content::Body(Body::span(arguments, Loss::KeptAsData).at("payload.args"));
     let wrapped = arguments.items().and_then(|items| items.first()?.object("payload.args[0]"));
     if let Some(job) = wrapped.filter(active_job::is_job) {
-        record.variant = VariantId::ACTIVE_JOB;
+        record.variant = Variant::ActiveJob;
         active_job::read(&job, &mut record);
     } else {
         record.schema(payload.found("class"), FoundIn::Header);
@@ -51,7 +51,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.failure.stack = Some(stack).filter(|stack| !stack.value.is_empty());
     // The worker was killed while the job ran.
     if record.failure.class.as_ref().is_some_and(|class| class.value.ends_with("DirtyExit")) {
-        record.warn(WarningCode::CONSUMER_MAY_HAVE_RUN, "exception");
+        record.warn(WarningCode::ConsumerMayHaveRun, "exception");
     }
     Some(record)
 }

@@ -5,10 +5,10 @@ use crate::read::body::{Body, Loss};
 use crate::read::json::Node;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
-use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
+use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, Teller, Variant, WarningCode};
 
 pub(super) const FAMILY: Family =
-    Family { system: System::RIVER, name: "River", recognizes, read, again: Again::NoTool, pieces: None };
+    Family { system: System::River, name: "River", recognizes, read, again: Again::NoTool, pieces: None };
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     item.has_all(&["kind", "max_attempts", "finalized_at"]).then(|| DetectionReason::fields("finalized_at"))
@@ -16,7 +16,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Message::new(place, System::RIVER, VariantId::PLAIN);
+    let mut record = Message::new(place, System::River, Variant::Plain);
     record.body = Content::Body(Body::span(object.get("args")?, Loss::KeptAsData).at("args"));
     record.broker_id = object.found("id");
     record.operation(object.found("id"), FoundIn::Broker, Some(Doubt::NamesOneJob));
@@ -30,7 +30,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.put_aside = death.map(|time| time.source.clone());
     record.count(object, "attempt", Meaning::AttemptsMade);
     record.count(object, "max_attempts", Meaning::Limit);
-    record.warn(WarningCode::COMPARE_THE_LIMIT, "max_attempts");
+    record.warn(WarningCode::CompareTheLimit, "max_attempts");
     record.origin(Part::Queue, object.found("queue"));
     record.schema(object.found("kind"), FoundIn::Header);
     record.origin(Part::Worker, object.found("kind"));

@@ -7,11 +7,11 @@ use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::{
-    Console, Doubt, Found, FoundIn, Message, NoCommand, Part, Place, System, Teller, VariantId, WarningCode,
+    Console, Doubt, Found, FoundIn, Message, NoCommand, Part, Place, System, Teller, Variant, WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::RQ,
+    system: System::Rq,
     name: "RQ",
     recognizes,
     read,
@@ -26,7 +26,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     object.get("origin")?;
-    let mut record = Message::new(place, System::RQ, VariantId::REDIS_HASH);
+    let mut record = Message::new(place, System::Rq, Variant::RedisHash);
     let mut body = Body::string_or(object.get("data")?, Loss::ShownAsText).at("data");
     body.lose(Loss::ShownAsText);
     record.body = Content::Body(body);
@@ -38,7 +38,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.origin(Part::Queue, object.found("origin"));
     record.broker_id = job_id(object);
     if record.broker_id.is_none() {
-        record.warn(WarningCode::JOB_ID_MISSING, "id");
+        record.warn(WarningCode::JobIdMissing, "id");
     }
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::NamesOneJob));
     // By default the description is the call, with shortened arguments: `shop.charge('inv-204')`.
@@ -63,7 +63,7 @@ fn job_id(job: &Object<'_>) -> Option<Found> {
 fn failure(stack: Found, record: &mut Message) {
     // A zlib stream starts with 0x78.
     if stack.value.starts_with('x') || stack.value.starts_with("b'x") {
-        return record.warn(WarningCode::STACK_IS_COMPRESSED, stack.path);
+        return record.warn(WarningCode::StackIsCompressed, stack.path);
     }
     let last = stack.value.trim_end().lines().next_back();
     record.failure.message = last.map(|line| Found { value: line.to_owned(), path: stack.path.clone() });

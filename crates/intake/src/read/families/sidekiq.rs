@@ -10,11 +10,11 @@ use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Time, read_time};
 use crate::{
     Console, Count, Doubt, FoundIn, Meaning, Message, Nature, NoCommand, Part, Place, System, Teller,
-    VariantId, WarningCode,
+    Variant, WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::SIDEKIQ,
+    system: System::Sidekiq,
     name: "Sidekiq",
     recognizes,
     read,
@@ -46,12 +46,12 @@ fn is_first_job(object: &Object<'_>) -> bool {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json().filter(|object| is_job(object))?;
     let is_wrapped = object.has("wrapped");
-    let variant = if is_wrapped { VariantId::ACTIVE_JOB } else { VariantId::PLAIN };
-    let mut record = Message::new(place, System::SIDEKIQ, variant);
+    let variant = if is_wrapped { Variant::ActiveJob } else { Variant::Plain };
+    let mut record = Message::new(place, System::Sidekiq, variant);
     record.body = Content::Body(Body::span(object.get("args")?, Loss::KeptAsData).at("args"));
     if is_log(object) {
         record.nature = Nature::Related;
-        record.warn(WarningCode::LINE_OF_A_LOG, "jid");
+        record.warn(WarningCode::LineOfALog, "jid");
     }
     record.broker_id = object.found("jid");
     record.operation(object.found("jid"), FoundIn::Header, Some(Doubt::NamesOneJob));
@@ -75,9 +75,9 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
                 meaning: Meaning::RunsAtLeast,
                 of: None,
             }),
-            None => record.warn(WarningCode::NOT_A_COUNT, retries.path.as_str()),
+            None => record.warn(WarningCode::NotACount, retries.path.as_str()),
         }
-        record.warn(WarningCode::MANUAL_RETRIES_ARE_INVISIBLE, retries.path);
+        record.warn(WarningCode::ManualRetriesAreInvisible, retries.path);
     }
     if object.value("retry").is_some_and(|it| it.bytes().all(|byte| byte.is_ascii_digit())) {
         record.count(object, "retry", Meaning::Limit);
@@ -88,14 +88,14 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.failure.message = object.found("error_message");
     record.failure.told_by = Some(Teller::Consumer);
     if object.get("error_backtrace").is_some_and(Node::is_string) {
-        record.warn(WarningCode::STACK_IS_COMPRESSED, "error_backtrace");
+        record.warn(WarningCode::StackIsCompressed, "error_backtrace");
     }
     Some(record)
 }
 
 /// Parses `text` as the job's score in the dead set, which is its dead-letter time. Returns whether the score was used.
 pub(crate) fn apply_score(record: &mut Message, text: &str) -> bool {
-    let is_free = record.system == System::SIDEKIQ && record.clocks.dead_lettered.is_none();
+    let is_free = record.system == System::Sidekiq && record.clocks.dead_lettered.is_none();
     let score = is_free.then(|| read_time(text)).flatten();
     if let Some((micros_since_epoch, unit)) = score {
         let source = "score".to_owned();

@@ -8,10 +8,10 @@ use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::Unit;
-use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, VariantId};
+use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, Variant};
 
 pub(super) const FAMILY: Family =
-    Family { system: System::SNS, name: "Amazon SNS", recognizes, read, again: Again::NoTool, pieces: None };
+    Family { system: System::Sns, name: "Amazon SNS", recognizes, read, again: Again::NoTool, pieces: None };
 
 pub(super) const ENVELOPE: Envelope = Envelope {
     marks: &["MessageId", "Message"],
@@ -33,15 +33,15 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if is_envelope(object) {
-        let mut record = Message::new(place, System::SNS, VariantId::PLAIN);
+        let mut record = Message::new(place, System::Sns, Variant::Plain);
         envelope(object, &mut record, &[Layer::SnsEnvelope])?;
         return Some(record);
     }
     let wire = sqs::wire_body(item)?;
-    let mut record = Message::new(place, System::SNS, sqs::variant(item));
+    let mut record = Message::new(place, System::Sns, sqs::variant(item));
     sqs::read_common(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
     let sent = sqs::sent(item, &mut record);
-    record.clocks.dead_lettered = sent.filter(|_| record.variant == VariantId::FIFO);
+    record.clocks.dead_lettered = sent.filter(|_| record.variant == Variant::Fifo);
     sqs::source(item, &mut record);
     envelope(&Object::of(wire.text()?, "Body")?, &mut record, &[Layer::JsonString, Layer::SnsEnvelope])?;
     record.operation(object.found("MessageId"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));

@@ -9,11 +9,11 @@ use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::Time;
 use crate::read::veto::Veto;
 use crate::{
-    Absence, Console, Message, Nature, NoCommand, Part, Place, System, Teller, VariantId, WarningCode,
+    Absence, Console, Message, Nature, NoCommand, Part, Place, System, Teller, Variant, WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::SOLID_QUEUE,
+    system: System::SolidQueue,
     name: "Solid Queue",
     recognizes,
     read,
@@ -39,7 +39,7 @@ fn is_execution(object: &Object<'_>) -> bool {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Message::new(place, System::SOLID_QUEUE, VariantId::PLAIN);
+    let mut record = Message::new(place, System::SolidQueue, Variant::Plain);
     read_json_column(object, "error", &mut |error| {
         record.put_aside = Some("error".to_owned());
         record.failure.class = error.found("exception_class");
@@ -49,7 +49,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let Some(arguments) = object.get("arguments") else {
         record.nature = Nature::Pointer;
         record.body = Content::Absent(Absence::PointerOnly);
-        record.warn(WarningCode::POINTER_ONLY, "job_id");
+        record.warn(WarningCode::PointerOnly, "job_id");
         record.broker_id = object.found("job_id");
         record.clocks.dead_lettered = record.time(object, "created_at", None, None);
         return record.broker_id.is_some().then_some(record);
@@ -77,7 +77,7 @@ fn created(row: &Object<'_>, job: &Object<'_>, record: &mut Message) -> Option<T
     let own_id = record.broker_id.as_ref().map(|id| id.value.as_str());
     let was_reset = updated.is_some_and(|it| it.micros_since_epoch > created.micros_since_epoch)
         || job.value("provider_job_id").is_some_and(|id| Some(&*id) != own_id);
-    record.warn(WarningCode::MANUAL_RETRIES_ARE_INVISIBLE, job.path_of("executions"));
+    record.warn(WarningCode::ManualRetriesAreInvisible, job.path_of("executions"));
     // In a joined row, `created_at` can be the time of the failure.
     let enqueued = record.time(job, "enqueued_at", None, None);
     let earlier = enqueued.filter(|it| it.micros_since_epoch < created.micros_since_epoch);

@@ -8,11 +8,11 @@ use crate::read::json::{Node, Object, write_string};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Time, Trap, Unit};
-use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, VariantId, WarningCode};
+use crate::{Doubt, Found, FoundIn, Meaning, Message, Part, Place, System, Teller, Variant, WarningCode};
 use scanner::Text;
 
 pub(super) const FAMILY: Family = Family {
-    system: System::SQS,
+    system: System::Sqs,
     name: "Amazon SQS",
     recognizes,
     read,
@@ -60,7 +60,7 @@ pub(super) fn attribute(item: &Item<'_>, name: &str) -> Option<Found> {
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
-    let mut record = Message::new(place, System::SQS, variant(item));
+    let mut record = Message::new(place, System::Sqs, variant(item));
     let wire = wire_body(item)?;
     read_common(item, &wire, &mut record, Meaning::ReceivesAcrossQueues);
     record.body = Content::Body(wire);
@@ -74,7 +74,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
             record.failure.message = attribute(item, "ErrorMessage");
             record.failure.told_by = Some(Teller::Transport);
         }
-        None => record.warn(WarningCode::REASON_MISSING, ""),
+        None => record.warn(WarningCode::ReasonMissing, ""),
     }
     Some(record)
 }
@@ -87,7 +87,7 @@ pub(super) fn has_source(item: &Item<'_>) -> bool {
 /// Reads the send time and the source queue, and adds the message ID as an operation ID candidate.
 pub(super) fn read_origin(item: &Item<'_>, record: &mut Message) {
     let sent = sent(item, record);
-    let is_fifo = variant(item) == VariantId::FIFO;
+    let is_fifo = variant(item) == Variant::Fifo;
     *(if is_fifo { &mut record.clocks.dead_lettered } else { &mut record.clocks.created }) = sent;
     source(item, record);
     record.operation(record.broker_id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
@@ -101,13 +101,13 @@ pub(super) fn warn_if_s3_pointer(record: &mut Message) {
     let class = text.and_then(Node::of).and_then(Node::items).and_then(|items| items.first()?.text());
     if class.is_some_and(|class| class.value.ends_with("S3Pointer")) {
         let path = body.path.clone();
-        record.warn(WarningCode::BODY_IN_S3, path);
+        record.warn(WarningCode::BodyInS3, path);
     }
 }
 
 /// The queue type: FIFO or standard.
-pub(super) fn variant(item: &Item<'_>) -> VariantId {
-    if item.sqs_attributes().is_some_and(keeps_order) { VariantId::FIFO } else { VariantId::STANDARD }
+pub(super) fn variant(item: &Item<'_>) -> Variant {
+    if item.sqs_attributes().is_some_and(keeps_order) { Variant::Fifo } else { Variant::Standard }
 }
 
 /// Whether the attributes show a FIFO queue. `MessageGroupId` is not enough, because standard queues support it too.
@@ -129,7 +129,7 @@ pub(super) fn sent(item: &Item<'_>, record: &mut Message) -> Option<Time> {
 pub(super) fn source(item: &Item<'_>, record: &mut Message) {
     let Some(attributes) = item.sqs_attributes() else { return };
     match attributes.found("DeadLetterQueueSourceArn") {
-        None => record.warn(WarningCode::SOURCE_MISSING, attributes.path_of("DeadLetterQueueSourceArn")),
+        None => record.warn(WarningCode::SourceMissing, attributes.path_of("DeadLetterQueueSourceArn")),
         Some(found) => {
             record.put_aside = Some(found.path.clone());
             record.origin(Part::Queue, Some(found));
@@ -148,7 +148,7 @@ pub(super) fn read_common(item: &Item<'_>, wire: &Body, record: &mut Message, re
     let (attributes, own) = (item.sqs_attributes(), item.message_attributes());
     record.along = along(attributes, own);
     match attributes {
-        None => record.warn(WarningCode::ATTRIBUTES_MISSING, object.path_of("Attributes")),
+        None => record.warn(WarningCode::AttributesMissing, object.path_of("Attributes")),
         Some(attributes) => {
             record.count(attributes, "ApproximateReceiveCount", receives);
             // In a standard queue, the group identifies a fair-queue tenant and does not imply ordering.
@@ -168,7 +168,7 @@ pub(super) fn read_common(item: &Item<'_>, wire: &Body, record: &mut Message, re
         let found = value.and_then(|it| it.found("StringValue"));
         // SNS gives each failed delivery an ID, so two copies of an operation have different ones.
         let is_sns =
-            || record.system == System::SNS || (record.system == System::SQS && attributes.has("ErrorCode"));
+            || record.system == System::Sns || (record.system == System::Sqs && attributes.has("ErrorCode"));
         if name == "RequestID" && is_sns() {
             record.operation(found, FoundIn::Header, Some(Doubt::NamesOneJob));
         } else if let Some(found) = found {
@@ -205,7 +205,7 @@ fn along(attributes: Option<&Object<'_>>, own: Option<&Object<'_>>) -> Option<St
 /// The redrive command. It uses `--cli-input-json`, because the AWS CLI changes the line endings of a plain body file, and
 /// replaces an argument that looks like a URL with the content at that URL.
 fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
-    let is_fifo = record.variant == VariantId::FIFO;
+    let is_fifo = record.variant == Variant::Fifo;
     if is_fifo && record.ordering_key.is_none() {
         return Err(NoCommand::NameMissing);
     }

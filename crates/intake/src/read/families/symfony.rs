@@ -7,12 +7,12 @@ use crate::read::json::{Node, Object};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::{
-    Console, Doubt, FoundIn, Meaning, Message, NoCommand, Part, Place, Sign, System, Teller, VariantId,
+    Console, Doubt, FoundIn, Meaning, Message, NoCommand, Part, Place, Sign, System, Teller, Variant,
     WarningCode,
 };
 
 pub(super) const FAMILY: Family = Family {
-    system: System::SYMFONY,
+    system: System::Symfony,
     name: "Symfony Messenger",
     recognizes,
     read,
@@ -30,7 +30,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
-    let mut record = Message::new(place, System::SYMFONY, VariantId::PLAIN);
+    let mut record = Message::new(place, System::Symfony, Variant::Plain);
     record.body = Content::Body(Body::string_or(object.get("body")?, Loss::ParsedByTheTool).at("body"));
     record.broker_id = object.found("id");
     record.operation(object.found("id"), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
@@ -54,7 +54,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     }
     if record.failure.message.is_none() {
         // With the native PHP serializer, the error is inside the body, which is not parsed.
-        record.warn(WarningCode::REASON_MISSING, "headers");
+        record.warn(WarningCode::ReasonMissing, "headers");
     }
     Some(record)
 }

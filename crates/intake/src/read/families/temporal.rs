@@ -6,13 +6,11 @@ use crate::read::json::{Node, Object};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Trap, Unit};
-use crate::{
-    Absence, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, VariantId, WarningCode,
-};
+use crate::{Absence, FoundIn, Meaning, Message, Nature, Part, Place, System, Teller, Variant, WarningCode};
 use std::borrow::Cow;
 
 pub(super) const FAMILY: Family = Family {
-    system: System::TEMPORAL,
+    system: System::Temporal,
     name: "Temporal",
     recognizes,
     read,
@@ -34,7 +32,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     let object = item.json()?;
     if let Some(events) = history(object) {
-        let mut record = Message::new(place, System::TEMPORAL, VariantId::HISTORY_EVENT);
+        let mut record = Message::new(place, System::Temporal, Variant::HistoryEvent);
         record.nature = Nature::Related;
         failure(&events, &mut record);
         return Some(record);
@@ -43,8 +41,8 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     if !is_event && !object.has("message_id") {
         return None;
     }
-    let variant = if is_event { VariantId::HISTORY_EVENT } else { VariantId::SERVER_TASK };
-    let mut record = Message::new(place, System::TEMPORAL, variant);
+    let variant = if is_event { Variant::HistoryEvent } else { Variant::ServerTask };
+    let mut record = Message::new(place, System::Temporal, variant);
     record.nature = Nature::Related;
     record.body = Content::Absent(Absence::PointerOnly);
     if is_event {
@@ -83,7 +81,7 @@ fn failure(events: &[Node<'_>], record: &mut Message) {
         record.origin(Part::Workflow, start.found("workflowId"));
         record.origin(Part::Run, start.found("originalExecutionRunId"));
     }
-    let Some(failed) = failed else { return record.warn(WarningCode::REASON_MISSING, "events") };
+    let Some(failed) = failed else { return record.warn(WarningCode::ReasonMissing, "events") };
     event(&failed, record);
     let id = |name: &str| attributes(&failed)?.value(name).map(Cow::into_owned);
     // An activity's input is in the event that scheduled it. A workflow's input is in the first event.
@@ -147,7 +145,7 @@ fn event(object: &Object<'_>, record: &mut Message) {
         // Only a schedule-to-start timeout shows that no worker started the task.
         let is_begun = timeout.as_ref().is_none_or(|it| !it.value.ends_with("SCHEDULE_TO_START"));
         let caution =
-            if is_begun { WarningCode::CONSUMER_MAY_HAVE_RUN } else { WarningCode::CONSUMER_NOT_REACHED };
+            if is_begun { WarningCode::ConsumerMayHaveRun } else { WarningCode::ConsumerNotReached };
         record.warn(caution, object.path_of("eventType"));
     }
     record.origin(Part::Event, attributes.found("scheduledEventId"));
@@ -161,15 +159,15 @@ fn event(object: &Object<'_>, record: &mut Message) {
     let Some(info) = failure.object("applicationFailureInfo") else { return };
     record.failure.class = info.found("type");
     if info.value("nonRetryable").as_deref() == Some("true") {
-        record.warn(WarningCode::NOT_RETRYABLE, info.path_of("nonRetryable"));
+        record.warn(WarningCode::NotRetryable, info.path_of("nonRetryable"));
     }
 }
 
 fn task(object: &Object<'_>, record: &mut Message) {
     record.broker_id = object.found("message_id");
     record.origin(Part::Shard, object.found("shard_id"));
-    record.warn(WarningCode::ACTS_ON_A_RANGE, "message_id");
-    record.warn(WarningCode::REASON_MISSING, "");
+    record.warn(WarningCode::ActsOnARange, "message_id");
+    record.warn(WarningCode::ReasonMissing, "");
     let Some(payload) = object.object("payload") else { return };
     record.operation(payload.found("workflowId"), FoundIn::Header, None);
     record.origin(Part::Workflow, payload.found("workflowId"));

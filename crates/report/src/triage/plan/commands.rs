@@ -5,7 +5,7 @@ use crate::markdown::{code, code_block};
 use crate::text::is_unsafe;
 use crate::triage::{id, lookup};
 use crate::{Catalog, Language};
-use intake::{Decision, Detail, NoCommand, Resend, System, VariantId};
+use intake::{Detail, NoCommand, Resend, System, Variant};
 
 static MESSAGES: Catalog = Catalog::new(
     include_str!("../../../messages/plan.en.json"),
@@ -43,9 +43,9 @@ pub(super) fn section(detail: &Detail, planned: &Planned, language: Language) ->
             }
         }
         Err(reason) => blocks.push(match (message.system, message.variant) {
-            (System::LAMBDA, _) => paragraph("lambda"),
-            (System::EVENTBRIDGE, _) => paragraph("eventbridge"),
-            (_, VariantId::EASYNETQ) => paragraph("easynetq"),
+            (System::Lambda, _) => paragraph("lambda"),
+            (System::EventBridge, _) => paragraph("eventbridge"),
+            (_, Variant::EasyNetQ) => paragraph("easynetq"),
             _ => lookup("no_command", reason, language) + "\n",
         }),
     }
@@ -60,7 +60,7 @@ pub(super) fn section(detail: &Detail, planned: &Planned, language: Language) ->
 fn resend(detail: &Detail, planned: &Planned) -> Result<Resend, NoCommand> {
     // Without exact bytes there is only a retry by ID, which reads no file.
     let file = planned.body.as_deref().unwrap_or_default();
-    let resend = detail.message.resend(&Decision::from(&detail.verdict), file)?;
+    let resend = detail.message.resend(&detail.verdict, file)?;
     // Escaping a control character would change what the command sends.
     if resend.command.contains(|it| it != '\n' && is_unsafe(it)) {
         return Err(NoCommand::UnsafeName);

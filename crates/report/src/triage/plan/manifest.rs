@@ -33,9 +33,7 @@
 //! On SQS and RabbitMQ, `broker` is also `null` for wrapped messages, for a framework's SQS address that cannot be
 //! resolved, and when the operation ID is the FIFO deduplication ID, which a redrive replaces.
 
-use intake::internal::{Labels, Likeness, checks_copies};
-use intake::message::Body;
-use intake::{Broker, Detail, Route};
+use intake::{Body, Broker, Detail, Labels, Likeness, Route};
 use jiff::Timestamp;
 use lifecycle::Gate;
 use serde::Serialize;
@@ -186,7 +184,7 @@ impl Planned {
             content_sha256: likeness.as_ref().map(Likeness::sha256),
             untraced_sha256: likeness.as_ref().and_then(Likeness::untraced_sha256),
             labels: likeness.map(|it| it.labels).unwrap_or_default(),
-            hold_copies: checks_copies(&detail.verdict),
+            hold_copies: detail.verdict.checks_copies,
             size: detail.message.to_send().map(|body| body.bytes.len()),
             origin: route.and_then(|route| serde_json::from_str(route.origin.as_ref()?).ok()),
             destination: None,

@@ -7,7 +7,6 @@ mod manifest;
 
 use super::Report;
 use crate::{Format, Options, write_json};
-use intake::internal::{has_misspelling, may_be_copy};
 use intake::{Analysis, Broker, Cause, Standing};
 use manifest::{Held, Identity, Manifest, Planned};
 use serde::Serialize;
@@ -34,7 +33,6 @@ pub type Emit<'a> = dyn FnMut(&str, &[u8]) -> io::Result<()> + 'a;
 
 /// How many records of each kind a plan has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Summary {
     /// Messages that the script redrives.
     pub scripted: usize,
@@ -57,24 +55,10 @@ pub fn write(analysis: &Analysis<'_>, options: &Options, emit: &mut Emit<'_>) ->
 }
 
 /// Like [`write()`], with the queues that the operator named for messages without a source queue, by message number. Any other
-/// such message is held.
+/// such message is held, and so is each message in `refusals`, with that cause.
 ///
 /// # Errors
 /// As [`write()`].
-pub fn write_with_destinations(
-    analysis: &Analysis<'_>,
-    options: &Options,
-    destinations: &BTreeMap<u32, String>,
-    emit: &mut Emit<'_>,
-) -> io::Result<Summary> {
-    write_with_refusals(analysis, options, destinations, &BTreeMap::new(), emit)
-}
-
-/// Like [`write_with_destinations`], and holds the messages with these numbers, each with its cause.
-///
-/// # Errors
-/// As [`write()`].
-#[doc(hidden)]
 pub fn write_with_refusals(
     analysis: &Analysis<'_>,
     options: &Options,
@@ -108,7 +92,7 @@ fn write_plan(
         };
         if let Some(cause) = cause {
             let unanswered = row.inquiry().standing == Standing::Open;
-            held.push(Held { identity, cause, unanswered, may_be_copy: may_be_copy(row) });
+            held.push(Held { identity, cause, unanswered, may_be_copy: row.may_be_copy() });
             continue;
         }
         let destination = destinations.map(|named| named.get(&row.place().number).cloned());
@@ -157,7 +141,7 @@ pub fn refusal(analysis: &Analysis<'_>, options: &Options) -> Option<String> {
     if unconfirmed.is_empty() {
         return None;
     }
-    if has_misspelling(analysis) {
+    if analysis.has_misspelling() {
         let reasons: Vec<_> =
             unconfirmed.iter().map(|it| report.notice(it, &|value| options.display(value))).collect();
         return Some(report.format("report.no_plan_because", &[("reasons", &reasons.join("\n"))]));

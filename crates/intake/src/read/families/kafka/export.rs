@@ -82,7 +82,7 @@ pub(super) fn read<'a>(object: &Object<'a>, record: &mut Message) -> Option<Expo
     record.body = value(tool, object, record);
     record.is_key_in_question = tool == Tool::RestProxy && object.get("key").is_some_and(Node::is_string);
     if tool == Tool::KafkaUi {
-        record.warn(WarningCode::HEADERS_WERE_MERGED, "Headers");
+        record.warn(WarningCode::HeadersWereMerged, "Headers");
     }
     Some(ExportedRecord {
         headers: headers(tool, object).map_or(Headers::NotShown, Headers::All),
@@ -188,7 +188,7 @@ fn value(tool: Tool, object: &Object<'_>, record: &mut Message) -> Content {
         body.lose(Loss::Truncated);
     }
     if tool == Tool::Kaf {
-        record.warn(WarningCode::ONE_ROW_FOR_EACH, name);
+        record.warn(WarningCode::OneRowForEach, name);
     }
     Content::Body(body)
 }
@@ -215,7 +215,7 @@ fn redpanda_value(value: &Object<'_>, record: &mut Message) -> Content {
     };
     if size.is_some_and(|size| size != body.length) {
         body.lose(Loss::LengthDiffers);
-        record.warn(WarningCode::LENGTH_IS_NOT_THE_DECLARED_ONE, value.path_of("size"));
+        record.warn(WarningCode::LengthIsNotTheDeclaredOne, value.path_of("size"));
     }
     Content::Body(body)
 }

@@ -3,21 +3,21 @@
 use super::header::{Header, first, found, number};
 use crate::read::json::Scalar;
 use crate::read::time::{Trap, Unit};
-use crate::{Found, Meaning, Message, Part, Sign, Teller, VariantId, WarningCode};
+use crate::{Found, Meaning, Message, Part, Sign, Teller, Variant, WarningCode};
 
 /// The header prefixes of Spring Kafka's recoverer, its retry topics, and the Spring Cloud Stream binder.
 const SPRING_PREFIXES: [&str; 3] = ["kafka_dlt-", "kafka_", "x-"];
 
 pub(super) fn read(headers: &[Header<'_>], record: &mut Message) {
     match record.variant {
-        VariantId::CONNECT => read_text_headers("__connect.errors.", headers, record),
-        VariantId::STREAMS => read_text_headers("__streams.errors.", headers, record),
-        VariantId::SHARE_GROUP => read_text_headers("__dlq.errors.", headers, record),
+        Variant::Connect => read_text_headers("__connect.errors.", headers, record),
+        Variant::Streams => read_text_headers("__streams.errors.", headers, record),
+        Variant::ShareGroup => read_text_headers("__dlq.errors.", headers, record),
         // An application's own headers may have this prefix too, but Quarkus always includes the offset.
-        VariantId::QUARKUS if first(headers, "dead-letter-", "offset").is_some() => {
+        Variant::Quarkus if first(headers, "dead-letter-", "offset").is_some() => {
             read_text_headers("dead-letter-", headers, record);
         }
-        VariantId::SPRING_KAFKA | VariantId::SPRING_CLOUD_STREAM => spring(headers, record),
+        Variant::SpringKafka | Variant::SpringCloudStream => spring(headers, record),
         _ => {}
     }
 }
@@ -41,7 +41,7 @@ fn read_text_headers(start: &str, headers: &[Header<'_>], record: &mut Message) 
     record.failure.message =
         found("exception.message").or_else(|| found("message")).or_else(|| found("reason"));
     record.failure.stack = found("exception.stacktrace").or_else(|| found("stacktrace"));
-    let is_broker = record.variant == VariantId::SHARE_GROUP;
+    let is_broker = record.variant == Variant::ShareGroup;
     record.failure.told_by = Some(if is_broker { Teller::Broker } else { Teller::Consumer });
     if let Some(Found { value, path }) = found("delivery.count") {
         let count = Scalar { value: value.into(), path, is_string: true };
@@ -85,7 +85,7 @@ fn spring(headers: &[Header<'_>], record: &mut Message) {
         let ended = next.value.parse::<u64>().map_or(0, |next| next.saturating_sub(1));
         next.value = ended.to_string().into();
         record.count_of(&next, Meaning::AttemptsMade, None);
-        record.warn(WarningCode::COUNT_TRAVELS_WITH_THE_MESSAGE, next.path);
+        record.warn(WarningCode::CountTravelsWithTheMessage, next.path);
     }
     let deliveries = first(headers, "kafka_", "deliveryAttempt").and_then(|header| number(header, 4, record));
     if let Some(deliveries) = deliveries {

@@ -4,30 +4,30 @@ use super::export::{Tool, is_maybe_base64};
 use crate::decide::resend::quoted;
 use crate::read::body::{any_base64, standard_base64};
 use crate::read::json::{Node, Object, Scalar};
-use crate::{Found, Message, VariantId, WarningCode};
+use crate::{Found, Message, Variant, WarningCode};
 use std::borrow::Cow;
 
 /// The header name prefixes that each framework uses when it dead-letters a record.
-const DEAD_LETTER: [(&str, VariantId); 13] = [
-    ("__connect.errors.", VariantId::CONNECT),
-    ("__streams.errors.", VariantId::STREAMS),
-    ("__dlq.errors.", VariantId::SHARE_GROUP),
-    ("dead-letter-", VariantId::QUARKUS),
-    ("delayed-retry-", VariantId::QUARKUS),
-    ("kafka_dlt-", VariantId::SPRING_KAFKA),
-    ("kafka_original-", VariantId::SPRING_KAFKA),
-    ("kafka_exception-", VariantId::SPRING_KAFKA),
-    ("kafka_key-exception-", VariantId::SPRING_KAFKA),
-    ("retry_topic-", VariantId::SPRING_KAFKA),
+const DEAD_LETTER: [(&str, Variant); 13] = [
+    ("__connect.errors.", Variant::Connect),
+    ("__streams.errors.", Variant::Streams),
+    ("__dlq.errors.", Variant::ShareGroup),
+    ("dead-letter-", Variant::Quarkus),
+    ("delayed-retry-", Variant::Quarkus),
+    ("kafka_dlt-", Variant::SpringKafka),
+    ("kafka_original-", Variant::SpringKafka),
+    ("kafka_exception-", Variant::SpringKafka),
+    ("kafka_key-exception-", Variant::SpringKafka),
+    ("retry_topic-", Variant::SpringKafka),
     // Spring's RabbitMQ binder uses these names too, but its messages have no partition or offset.
-    ("x-original-", VariantId::SPRING_CLOUD_STREAM),
-    ("x-exception-", VariantId::SPRING_CLOUD_STREAM),
-    ("x-key-exception-", VariantId::SPRING_CLOUD_STREAM),
+    ("x-original-", Variant::SpringCloudStream),
+    ("x-exception-", Variant::SpringCloudStream),
+    ("x-key-exception-", Variant::SpringCloudStream),
 ];
 
 /// The framework that writes the header `name`; `PLAIN` if it is not a dead-letter header.
-pub(super) fn variant(name: &str) -> VariantId {
-    DEAD_LETTER.iter().find(|(start, _)| name.starts_with(start)).map_or(VariantId::PLAIN, |(_, it)| *it)
+pub(super) fn variant(name: &str) -> Variant {
+    DEAD_LETTER.iter().find(|(start, _)| name.starts_with(start)).map_or(Variant::Plain, |(_, it)| *it)
 }
 
 /// Whether `text` contains the prefix of a dead-letter header.
@@ -37,7 +37,7 @@ pub(super) fn has_dead_letter_header(text: &str) -> bool {
 
 /// Whether the header describes a failure. A redrive omits such headers.
 pub(super) fn is_dead_letter(name: &str) -> bool {
-    variant(name) != VariantId::PLAIN
+    variant(name) != Variant::Plain
         || name == "kafka_deliveryAttempt"
         || name.starts_with("springDeserializerException")
 }
@@ -180,7 +180,7 @@ fn pair<'a>(tool: Tool, node: Node<'a>, path: &str) -> Option<Header<'a>> {
 fn coded<'a>(header: &Object<'a>) -> Option<Header<'a>> {
     let name = header.get("Key")?.text()?.value;
     let known = any_base64(&name).and_then(|name| String::from_utf8(name).ok());
-    let name = known.filter(|name| variant(name) != VariantId::PLAIN).map_or(name, Cow::Owned);
+    let name = known.filter(|name| variant(name) != Variant::Plain).map_or(name, Cow::Owned);
     let value = header.value("Value").and_then(|value| standard_base64(&value));
     Some(Header { name, path: header.path_of("Value"), value: value.map_or(Value::Null, Value::Bytes) })
 }
@@ -208,7 +208,7 @@ pub(super) fn number<'a>(header: &Header<'a>, width: usize, record: &mut Message
             let is_decimal = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
             let is_as_wide = width != 0 && text.len() == width && !text.contains('\u{fffd}');
             if is_as_wide {
-                record.warn(WarningCode::BINARY_HEADER_IS_A_GUESS, header.path.as_str());
+                record.warn(WarningCode::BinaryHeaderIsAGuess, header.path.as_str());
             }
             match (is_decimal, is_as_wide) {
                 (true, _) => text.parse().ok(),
@@ -222,7 +222,7 @@ pub(super) fn number<'a>(header: &Header<'a>, width: usize, record: &mut Message
         Value::Null | Value::Lost => None,
     };
     let Some(value) = value else {
-        record.warn(WarningCode::HEADER_NOT_READABLE, header.path.as_str());
+        record.warn(WarningCode::HeaderNotReadable, header.path.as_str());
         return None;
     };
     Some(Scalar { value: value.to_string().into(), path: header.path.clone(), is_string: false })

@@ -9,7 +9,7 @@ use crate::read::body::{Body, Layer, Loss};
 use crate::read::json::{Node, Scalar};
 use crate::read::message::Content;
 use crate::read::time::Unit;
-use crate::{Found, Message, Part, VariantId, WarningCode};
+use crate::{Found, Message, Part, Variant, WarningCode};
 use std::borrow::Cow;
 
 /// The metadata labels, in the order that the tool prints them. A value follows each colon.
@@ -34,7 +34,7 @@ pub(super) fn start(text: &str) -> Option<&'static str> {
         return Some(about);
     }
     let is_header =
-        text.starts_with(NO_HEADERS) || variant(text) != VariantId::PLAIN && starts_header(text, ':');
+        text.starts_with(NO_HEADERS) || variant(text) != Variant::Plain && starts_header(text, ':');
     is_header.then_some("headers")
 }
 
@@ -110,7 +110,7 @@ pub(super) fn read<'a>(text: &'a str, record: &mut Message) -> Option<ExportedRe
         body.lose(Loss::ShownAsText);
     }
     if !is_unambiguous {
-        record.warn(WarningCode::FIELDS_NOT_APART, "value");
+        record.warn(WarningCode::FieldsNotApart, "value");
     }
     record.body = Content::Body(body);
     Some(ExportedRecord { headers, key: key.map_or(Key::None, |key| key_of(key, is_unambiguous)), stamp })
@@ -173,7 +173,7 @@ fn commas(text: &str, mark: char) -> impl Iterator<Item = usize> {
 }
 
 fn starts_header(text: &str, mark: char) -> bool {
-    (variant(text) != VariantId::PLAIN || OTHER_HEADERS.iter().any(|known| text.starts_with(known)))
+    (variant(text) != Variant::Plain || OTHER_HEADERS.iter().any(|known| text.starts_with(known)))
         && is_header_name(text, mark)
 }
 

@@ -5,7 +5,7 @@ use crate::read::inside::read_producer_header;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
 use crate::{
-    Absence, Doubt, Found, FoundIn, Message, Nature, NoCommand, Part, Place, System, Time, Trap, VariantId,
+    Absence, Doubt, Found, FoundIn, Message, Nature, NoCommand, Part, Place, System, Time, Trap, Variant,
     WarningCode,
 };
 use export::Tool;
@@ -23,7 +23,7 @@ pub(crate) use line::records;
 pub(crate) use refusal::unsupported_output;
 
 pub(super) const FAMILY: Family = Family {
-    system: System::KAFKA,
+    system: System::Kafka,
     name: "Apache Kafka",
     recognizes,
     read,
@@ -69,7 +69,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     };
     let (tool, mark) = Tool::of(object)?;
     let headers = header::headers(tool, object).unwrap_or_default();
-    let identifying = headers.into_iter().find(|header| variant(&header.name) != VariantId::PLAIN);
+    let identifying = headers.into_iter().find(|header| variant(&header.name) != Variant::Plain);
     Some(identifying.map_or_else(
         || DetectionReason::fields(mark),
         |header| DetectionReason::header(header.name.into_owned()),
@@ -77,7 +77,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
 }
 
 fn read(item: &Item<'_>, place: Place) -> Option<Message> {
-    let mut record = Message::new(place, System::KAFKA, VariantId::PLAIN);
+    let mut record = Message::new(place, System::Kafka, Variant::Plain);
     let ExportedRecord { headers, key, stamp } = match item {
         Item::Text(text) => line::read(text, &mut record)?,
         Item::Json(object, _) => export::read(object, &mut record)?,
@@ -94,10 +94,10 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         Headers::InText(headers) => (headers, false),
         Headers::NotShown => (Vec::new(), false),
     };
-    let identifying = headers.iter().map(|header| variant(&header.name)).find(|it| *it != VariantId::PLAIN);
-    record.variant = identifying.unwrap_or(VariantId::PLAIN);
+    let identifying = headers.iter().map(|header| variant(&header.name)).find(|it| *it != Variant::Plain);
+    record.variant = identifying.unwrap_or(Variant::Plain);
     failure::read(&headers, &mut record);
-    if record.variant == VariantId::SHARE_GROUP && obstacle.is_none() && record.ordering_key.is_none() {
+    if record.variant == Variant::ShareGroup && obstacle.is_none() && record.ordering_key.is_none() {
         detect_pointer(&mut record);
     }
     apply_timestamp(stamp, &mut record);
@@ -107,12 +107,12 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
         .any(|header| ["retry_topic-", "delayed-retry-"].iter().any(|it| header.name.starts_with(it)));
     let failed = record.failure.class.as_ref().or(record.failure.message.as_ref());
     record.put_aside = failed.filter(|_| !is_retried).map(|found| found.path.clone());
-    if record.variant == VariantId::PLAIN {
-        record.warn(WarningCode::REASON_MISSING, "headers");
-        record.warn(WarningCode::SOURCE_MISSING, "headers");
+    if record.variant == Variant::Plain {
+        record.warn(WarningCode::ReasonMissing, "headers");
+        record.warn(WarningCode::SourceMissing, "headers");
     }
     // A share group copies at most the key and the value, so the original headers are unknown.
-    let mut along = (are_unambiguous && record.variant != VariantId::SHARE_GROUP).then(String::new);
+    let mut along = (are_unambiguous && record.variant != Variant::ShareGroup).then(String::new);
     for header in headers.into_iter().filter(|header| !is_dead_letter(&header.name)) {
         if let Some(text) = header.text() {
             let found = Found { value: text.to_owned(), path: header.path.clone() };
@@ -139,7 +139,7 @@ fn detect_pointer(record: &mut Message) {
     if is_null {
         record.nature = Nature::Pointer;
         record.body = Content::Absent(Absence::PointerOnly);
-        record.warn(WarningCode::POINTER_ONLY, "headers");
+        record.warn(WarningCode::PointerOnly, "headers");
     }
 }
 
@@ -148,7 +148,7 @@ fn apply_timestamp(stamp: Option<Stamp>, record: &mut Message) {
     let Some(Stamp { mut time, is_producer_time }) = stamp else { return };
     // Topic retention counts from this timestamp, regardless of its type.
     record.kept_since = Some(time.clone());
-    if is_producer_time && matches!(record.variant, VariantId::CONNECT | VariantId::STREAMS) {
+    if is_producer_time && matches!(record.variant, Variant::Connect | Variant::Streams) {
         record.clocks.created = Some(time);
     } else {
         time.trap.get_or_insert(Trap::WrittenToTheDeadLetterTopic);

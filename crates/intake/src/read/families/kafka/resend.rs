@@ -24,7 +24,7 @@ pub(super) fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> 
     // kcat's default partitioner differs from Java's, which would break per-key ordering. So set the partition or the partitioner.
     let is_sure = |(number, path): &(&str, &str)| {
         let guess = |warning: &crate::MessageWarning| {
-            warning.code == WarningCode::BINARY_HEADER_IS_A_GUESS && warning.path == *path
+            warning.code == WarningCode::BinaryHeaderIsAGuess && warning.path == *path
         };
         number.bytes().all(|byte| byte.is_ascii_digit()) && !record.warnings.iter().any(guess)
     };

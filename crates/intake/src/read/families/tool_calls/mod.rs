@@ -43,15 +43,15 @@ pub(super) const PAUSED: &str = "paused";
 
 /// The systems whose messages are tool calls.
 pub(crate) const SYSTEMS: [System; 9] = [
-    System::AI_SDK,
-    System::ANTHROPIC,
-    System::LANGCHAIN,
-    System::LANGGRAPH,
-    System::MCP,
-    System::OPENAI,
-    System::OPENAI_AGENTS,
-    System::OPENTELEMETRY,
-    System::PYDANTIC_AI,
+    System::AiSdk,
+    System::Anthropic,
+    System::LangChain,
+    System::LangGraph,
+    System::Mcp,
+    System::OpenAi,
+    System::OpenAiAgents,
+    System::OpenTelemetry,
+    System::PydanticAi,
 ];
 
 /// The maximum length of a value, such as a thread ID, that is copied from a conversation into each of its calls.

@@ -8,7 +8,7 @@ use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::veto::Veto;
 use crate::{
-    Absence, CallOutcome, Doubt, Found, FoundIn, Message, Part, Place, System, Teller, VariantId, WarningCode,
+    Absence, CallOutcome, Doubt, Found, FoundIn, Message, Part, Place, System, Teller, Variant, WarningCode,
 };
 
 /// The first of these members as a body. Only arguments that are stored as a string have exact bytes.
@@ -26,8 +26,7 @@ pub(crate) fn record(
     tool: Option<Found>,
     arguments: Content,
 ) -> Message {
-    let mut message = Message::new(place, system, VariantId::PLAIN);
-    message.is_shown_alone = true;
+    let mut message = Message::new(place, system, Variant::Plain);
     message.operation(id.clone(), FoundIn::Broker, Some(Doubt::ChangesOnRedrive));
     message.broker_id = id;
     message.schema(tool.clone(), FoundIn::Header);
@@ -42,9 +41,9 @@ pub(crate) fn record(
     message.veto(Veto::Rejected, rejection.map(|_| REJECTED.to_owned()));
     let outcome = rejection.or(result).or(cancellation).unwrap_or_else(|| without_result(call));
     if outcome == CallOutcome::NoResult || result.is_none() && outcome.has_unknown_effect() {
-        message.warn(WarningCode::NO_RESULT, tool_path);
+        message.warn(WarningCode::NoResult, tool_path);
     } else if result.is_some() {
-        message.warn(WarningCode::HAS_RESULT, RESULT);
+        message.warn(WarningCode::HasResult, RESULT);
     }
     message.call_outcome = Some(outcome);
     message.failure.told_by = message.failure.message.as_ref().map(|_| Teller::Consumer);
@@ -57,7 +56,7 @@ fn read_result(result: &Object<'_>, message: &mut Message) -> CallOutcome {
         && matches!(outcome, CallOutcome::Failed | CallOutcome::TimedOut)
         && call_outcome::is_failure_inferred(result, &error.value)
     {
-        message.warn(WarningCode::FAILURE_INFERRED, error.path.as_str());
+        message.warn(WarningCode::FailureInferred, error.path.as_str());
     }
     message.failure.message = error;
     let veto = match outcome {

@@ -1,6 +1,5 @@
 //! Generates a large sample export: 10,000 SQS payment messages, some of which cannot be redriven.
 
-use crate::read::body::hexadecimal;
 use md5::{Digest as _, Md5};
 use std::fmt::Write as _;
 
@@ -13,12 +12,7 @@ const DAY: u64 = 86_400_000;
 ///
 /// Most were sent one to three hours before `now`. Some have an older schema, some are 12 days old, and some share an
 /// operation ID but have different bodies.
-///
-/// ```
-/// let reading = intake::read(intake::crowd(1_773_489_600_000).as_bytes(), None);
-/// assert_eq!(reading.records.len(), 10_000);
-/// ```
-pub fn crowd(now: u64) -> String {
+pub(crate) fn large_export(now: u64) -> String {
     let mut lines = String::new();
     for number in 0..MESSAGE_COUNT {
         let schema = if number % 24 == 7 { "payment.v1" } else { "payment.v2" };
@@ -29,7 +23,11 @@ pub fn crowd(now: u64) -> String {
         let body = format!(
             "{{\\\"operation_id\\\":\\\"pay-{payment}\\\",\\\"schema\\\":\\\"{schema}\\\",\\\"cents\\\":{amount}}}"
         );
-        let digest = hexadecimal(&Md5::digest(body.replace('\\', "")));
+        let digest = Md5::digest(body.replace('\\', ""))
+            .iter()
+            .map(|byte| format!("{byte:02x}"))
+            .collect::<Vec<_>>()
+            .concat();
         let sent = now.saturating_sub(age + DAY / 24);
         let _ = writeln!(
             lines,
