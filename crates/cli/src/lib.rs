@@ -24,7 +24,7 @@
 //! | [`incident`] | the incident drill |
 //! | [`patterns`] | outbox, upsert, exactly-once and rebalance |
 //! | [`flow`] | seeded simulation of queues and logs |
-//! | [`schedule`] | crontabs, periodic jobs, timers, clocks, workflows |
+//! | [`schedule`] | periodic jobs, timers, clocks, workflows |
 //! | [`config`], or [`settings`] | the queue config checker |
 //! | [`exercises`], or [`levels`] | exercises, graded by replay; completion codes |
 //! | [`machine`] | steps, history and links |

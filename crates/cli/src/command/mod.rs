@@ -3,7 +3,6 @@
 //! To add a subcommand, write its module and its two files in `messages/`, and list it in `SUBCOMMANDS`.
 
 mod arguments;
-mod compat;
 mod context;
 mod directory;
 mod error;
@@ -19,8 +18,6 @@ mod config;
 mod cron;
 mod redrive;
 mod triage;
-
-pub use compat::{Around, Output, Read, Zones, run};
 
 use crate::host::Host;
 use arguments::Arguments;
@@ -39,7 +36,6 @@ static SUBCOMMANDS: &[&Subcommand] =
 /// The definition of a subcommand.
 struct Subcommand {
     name: &'static str,
-    aliases: &'static [&'static str],
     /// Has the keys `about`, `description`, `after_help`, `options.FLAG`, `headings.NAME` and `errors.CODE`.
     messages: Catalog,
     /// The values of `--format`, which is left out if there are none.
@@ -67,29 +63,24 @@ impl Status {
 
 /// Runs the command and returns its exit status. `arguments` excludes the program's name.
 pub fn execute(arguments: &[String], host: &dyn Host) -> u8 {
-    internal::execute(arguments, host, env!("DLQ_LAB_COMMIT"))
+    execute_with_commit(arguments, host, env!("DLQ_LAB_COMMIT"))
 }
 
-/// For the npm command. It is not released.
-#[doc(hidden)]
-pub mod internal {
-    use super::{Context, Host, Request, Status, parser};
-
-    /// [`super::execute`], with the commit that `--version` names. It is empty if unknown.
-    pub fn execute(arguments: &[String], host: &dyn Host, commit: &str) -> u8 {
-        let mut context = Context::new(host, parser::language(arguments));
-        let request = parser::parse(arguments, context.options.language, commit);
-        let result = request.and_then(|request| match request {
-            Request::Print(text) => context.print(|out| out.write_all(&text)).map(|()| Status::Success),
-            Request::Run(mut arguments) => {
-                context.configure(&arguments);
-                (arguments.command.run)(&mut arguments, &context)
-            }
-        });
-        host.progress(None);
-        result.unwrap_or_else(|error| {
-            context.report(&error);
-            Status::Error
-        }) as u8
-    }
+/// [`execute`], with the commit that `--version` names, or none if it is empty. The npm package learns its commit after
+/// its WebAssembly is compiled.
+pub fn execute_with_commit(arguments: &[String], host: &dyn Host, commit: &str) -> u8 {
+    let mut context = Context::new(host, parser::language(arguments));
+    let request = parser::parse(arguments, context.options.language, commit);
+    let result = request.and_then(|request| match request {
+        Request::Print(text) => context.print(|out| out.write_all(&text)).map(|()| Status::Success),
+        Request::Run(mut arguments) => {
+            context.configure(&arguments);
+            (arguments.command.run)(&mut arguments, &context)
+        }
+    });
+    host.progress(None);
+    result.unwrap_or_else(|error| {
+        context.report(&error);
+        Status::Error
+    }) as u8
 }

@@ -12,6 +12,10 @@ const PROGRAM: &str = "dlq-lab";
 /// The ID of the positional arguments.
 pub(super) const FILES: &str = "files";
 
+/// Words that users type for a command or flag, but that are spelled too differently for clap to suggest it.
+const SYNONYMS: [(&str, &str); 4] =
+    [("letters", "triage"), ("settings", "config"), ("crontab", "cron"), ("--letter", "--message")];
+
 /// What a command line asks for.
 pub(super) enum Request {
     /// Help, the version or a completion script.
@@ -70,9 +74,8 @@ fn root(language: Language) -> Command {
     let version = Arg::new("version").short('V').long("version").action(ArgAction::Version);
     let shell = Arg::new("shell").value_name("SHELL").value_parser(value_parser!(Shell));
     let topic = Arg::new("topic").value_name("COMMAND").num_args(1..).allow_hyphen_values(true);
-    let tools = SUBCOMMANDS
-        .iter()
-        .map(|tool| localized(tool.name, flags_of(tool), &tool.messages, "", language).aliases(tool.aliases));
+    let tools =
+        SUBCOMMANDS.iter().map(|tool| localized(tool.name, flags_of(tool), &tool.messages, "", language));
     build(PROGRAM, "", vec![version])
         .bin_name(PROGRAM)
         .no_binary_name(true)
@@ -143,6 +146,8 @@ pub(super) fn format_name(format: Format) -> String {
 fn translate(error: &clap::Error, first: Option<&String>) -> Error {
     let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
     let (argument, value) = (context(ContextKind::InvalidArg), context(ContextKind::InvalidValue));
+    let typed = [context(ContextKind::InvalidSubcommand), argument.clone()];
+    let synonym = SYNONYMS.into_iter().find(|(word, _)| typed.iter().any(|it| it == word));
     let translated = match error.kind() {
         ErrorKind::InvalidSubcommand => {
             Error::new("no_such_command", context(ContextKind::InvalidSubcommand))
@@ -156,6 +161,9 @@ fn translate(error: &clap::Error, first: Option<&String>) -> Error {
         ErrorKind::TooManyValues => Error::new("bad_option", argument).explained_by("unexpected_value"),
         _ => Error::new("bad_option", argument),
     };
+    if let Some((_, name)) = synonym {
+        return translated.suggest(Some(name.to_owned()));
+    }
     let kinds = [ContextKind::SuggestedSubcommand, ContextKind::SuggestedArg, ContextKind::SuggestedValue];
     translated.suggest(kinds.into_iter().find_map(|kind| match error.get(kind)? {
         // The closest match is last.

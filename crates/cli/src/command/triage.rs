@@ -14,7 +14,6 @@ const MAX_EXPORT_BYTES: usize = 1 << 30;
 
 pub(super) static COMMAND: Subcommand = Subcommand {
     name: "triage",
-    aliases: &["letters"],
     messages: Catalog::new(
         include_str!("../../messages/triage.en.json"),
         include_str!("../../messages/triage.th.json"),
@@ -52,7 +51,7 @@ fn flags() -> Vec<clap::Arg> {
         flag::value("terms", "FILE").help_heading("input"),
         flag::value("join", "FILE").help_heading("input"),
         flag::value("id-column", "PATH").help_heading("input"),
-        flag::value("message", "NUMBER").alias("letter").help_heading("input"),
+        flag::value("message", "NUMBER").help_heading("input"),
         flag::value("system", "CODE").help_heading("input"),
         flag::value("by", "PATH").help_heading("output"),
         flag::value("plan", "DIR").conflicts_with_all(["script", "command", "body"]).help_heading("output"),

@@ -88,6 +88,11 @@ fn both_languages_have_the_same_keys_and_placeholders() {
 fn usage_errors_have_a_code_and_a_next_step_in_both_languages() {
     for (line, code, hint) in [
         ("triag", "no_such_command", "`triage`"),
+        ("letters", "no_such_command", "`triage`"),
+        ("settings main.tf", "no_such_command", "`config`"),
+        ("crontab --json", "no_such_command", "`cron`"),
+        ("triage --letter 1", "no_such_option", "`--message`"),
+        ("triage --letter=1", "no_such_option", "`--message`"),
         ("--json triage", "no_such_command", "--help"),
         ("triage --aproved", "no_such_option", "`--approved`"),
         ("triage --\u{1b}[2J", "no_such_option", "\\u{1b}"),
@@ -121,7 +126,7 @@ fn equivalent_spellings_give_the_same_output() {
         ("--dead=no --dead file", "file --dead=yes"),
         ("--lang fr -- -", ""),
     ] {
-        let output = run(&format!("letters --who -me --source --json {line}"), EXPORT);
+        let output = run(&format!("triage --who -me --source --json {line}"), EXPORT);
         assert_eq!(output.0, 1, "{output:?}");
         assert_eq!(output, run(&format!("triage --who=-me --source=--json {same}"), EXPORT), "{line}");
     }

@@ -1,31 +1,22 @@
-//! `dlq-lab letters` on an incident of 300 messages: the ledger, and the question of the Known effect gate.
+//! `dlq-lab triage` on an incident of 300 messages: the ledger, and the question of the Known effect gate.
 
-use dlq_lab::command::{Around, Output, run};
+use super::Run;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use tempfile::NamedTempFile;
 
-const EXPORT: &[u8] = include_bytes!("../../../../tests/intake/redrives/incident.jsonl");
-const COMMAND: &str = "letters --operation body.operation_id --ttl 3d --budget 1 --supports order.v2 \
-                       --who on-call --source INC-1 --approved --fixed --redrives 0";
+const COMMAND: &str = "incident.jsonl --now 2026-03-14T12:00:00Z --operation body.operation_id --ttl 3d --budget 1 \
+                       --supports order.v2 --who on-call --source INC-1 --approved --fixed --redrives 0";
 
-fn triage(options: &str, ledger: &[u8]) -> Output {
-    let arguments: Vec<String> =
-        format!("{COMMAND} {options}").split_whitespace().map(str::to_owned).collect();
-    let mut around = Around {
-        now: 1_773_489_600_000_000,
-        is_colored: false,
-        read: &mut |file| Ok(if file.is_some() { ledger } else { EXPORT }.to_vec()),
-        zone: &|_, _, _| None,
-        tell: &mut |_| (),
-    };
-    run(&arguments, &mut around)
+fn with_ledger(options: &str, ledger: &[u8]) -> Run {
+    let file = NamedTempFile::new().unwrap();
+    std::fs::write(&file, ledger).unwrap();
+    Run::new("redrives", &format!("{COMMAND} {options} --ledger"), &[file.path()])
 }
 
 #[test]
 fn a_quoted_ledger_of_all_operations_releases_nothing() {
-    let report = |ledger: &[u8]| -> Value {
-        serde_json::from_slice(&triage("--effect-known --ledger file --json", ledger).text).unwrap()
-    };
+    let report = |ledger: &[u8]| -> Value { with_ledger("--effect-known --json", ledger).json() };
     let released = |report: &Value| {
         report["letters"].as_array().unwrap().iter().filter(|it| it["decided"] == "REDRIVE").count()
     };
@@ -41,9 +32,9 @@ fn a_quoted_ledger_of_all_operations_releases_nothing() {
         assert_eq!(released(&second), 0);
         assert_eq!(second["ledger"], json!({"entries": 261, "matched": 260}));
     }
-    let table = String::from_utf8(triage("--ledger file", &utf16).text).unwrap();
+    let table = with_ledger("", &utf16).stdout;
     assert!(table.contains("260 of 261 entries matched"));
-    assert!(triage("--ledger file --csv", &utf16).complaint.contains("260 of 261 entries matched"));
+    assert!(with_ledger("--csv", &utf16).stderr.contains("260 of 261 entries matched"));
 }
 
 #[test]
@@ -51,9 +42,9 @@ fn an_unreadable_ledger_is_an_error_that_names_the_line() {
     for (ledger, line) in
         [(&b"a,1\n\"b,1"[..], "Line 2"), (b"Z\xfcrich,1", "Line 1"), (b"PK\x03\x04\xff", "Line 1")]
     {
-        let output = triage("--ledger file", ledger);
+        let output = with_ledger("", ledger);
         assert_eq!(output.status, 2);
-        assert!(output.complaint.contains(line), "{}", output.complaint);
+        assert!(output.stderr.contains(line), "{}", output.stderr);
     }
 }
 
@@ -61,7 +52,7 @@ fn an_unreadable_ledger_is_an_error_that_names_the_line() {
 fn yes_to_the_known_effect_question_is_the_safe_case() {
     for (language, safe) in [("en", "will not repeat a side effect?"), ("th", "จะไม่ทำให้เกิด side effect ซ้ำ")]
     {
-        let text = String::from_utf8(triage(&format!("--lang {language}"), b"").text).unwrap();
+        let text = Run::new("redrives", &format!("{COMMAND} --lang {language}"), &[]).stdout;
         assert!(text.lines().any(|line| line.contains(safe) && line.contains("--effect-known")), "{text}");
     }
 }

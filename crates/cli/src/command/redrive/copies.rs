@@ -6,8 +6,7 @@ use super::operation::has_conflict;
 use super::terminal::{Answer, Wording, YES_NO_UNKNOWN};
 use super::triage::Triage;
 use crate::command::Error;
-use intake::internal::{HOLD_COPIES, Likeness, NOT_COPIES, ONE_PER_PAYLOAD, held_sets};
-use intake::{EqualPayloads, Reason, Row, Selector};
+use intake::{EqualPayloads, HOLD_COPIES, Likeness, NOT_COPIES, ONE_PER_PAYLOAD, Reason, Row, Selector};
 use lifecycle::Gate;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -150,7 +149,7 @@ fn key(name: &str, sets: &[&EqualPayloads], triage: &Triage<'_>) -> String {
 /// The sets that the term `one-per-payload` would hold.
 fn identical_sets(triage: &mut Triage<'_>) -> Result<Vec<EqualPayloads>, intake::Error> {
     triage.state(None, ONE_PER_PAYLOAD, Some("yes"))?;
-    let sets = held_sets(&triage.analysis).to_vec();
+    let sets = triage.analysis.held_sets().to_vec();
     triage.state(None, ONE_PER_PAYLOAD, None).map(|()| sets)
 }
 

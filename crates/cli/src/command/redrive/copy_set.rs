@@ -4,8 +4,7 @@ use super::Incident;
 use super::operation::has_conflict;
 use super::triage::Triage;
 use crate::command::Error;
-use intake::EqualPayloads;
-use intake::internal::{FieldRole, Likeness, SetField, attributes, differences};
+use intake::{EqualPayloads, FieldRole, Likeness, SetField};
 use jiff::Timestamp;
 
 /// How many characters of a body are shown. An EventBridge event has about 300 before its `detail`.
@@ -59,7 +58,7 @@ impl Incident<'_> {
     fn show_differences(&self, members: &[usize], triage: &Triage<'_>) -> Result<(), Error> {
         let compared = &members[..members.len().min(MAX_MEMBERS)];
         let numbers: Vec<_> = compared.iter().map(|at| triage.analysis.rows()[*at].place().number).collect();
-        let found = differences(&triage.analysis, compared);
+        let found = triage.analysis.compare_copies(compared);
         let (of_broker, mut listed): (Vec<_>, Vec<_>) =
             found.fields.iter().partition(|it| it.role == FieldRole::Broker);
         let unlisted = listed.split_off(listed.len().min(MAX_FIELDS));
@@ -109,7 +108,7 @@ impl Incident<'_> {
 
     /// The ledger has no attributes to compare with, so the operator sees the message's own.
     fn show_attributes(&self, index: usize, triage: &Triage<'_>) -> Result<(), Error> {
-        let (attributes, options) = (attributes(&triage.analysis, index), &self.context.options);
+        let (attributes, options) = (triage.analysis.attributes(index), &self.context.options);
         self.say("copies.ledger_limit", &[])?;
         for (path, value) in attributes.iter().take(MAX_FIELDS) {
             let value = options.display_field(path, value);

@@ -5,7 +5,6 @@ use super::groups::lacks_operation;
 use super::terminal::{Answer, BACK, Wording};
 use super::triage::{Triage, is_settled};
 use crate::command::Error;
-use intake::internal::has_per_publish_id;
 use intake::{Overview, Question, Reason, Row, is_named_as_key};
 use lifecycle::Gate;
 use report::Table;
@@ -84,7 +83,7 @@ impl Incident<'_> {
                 {
                     Some((at, id)) => {
                         let key =
-                            if has_per_publish_id(&triage.analysis, at) { "per_publish" } else { "example" };
+                            if triage.analysis.has_per_publish_id(at) { "per_publish" } else { "example" };
                         self.text(&format!("values.{key}"), &[("path", &path), ("id", &options.display(id))])
                     }
                     None => options.display(path),

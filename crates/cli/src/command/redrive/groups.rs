@@ -80,7 +80,9 @@ pub(super) fn lacks_operation(row: &Row) -> bool {
 fn waits_for(row: &Row, question: Question) -> bool {
     let open = row.inquiry().open;
     open.contains(&question)
-        && open.iter().all(|it| matches!(it, Question::Effect | Question::Fix | Question::Approval))
+        && open.iter().all(|it| {
+            matches!(it, Question::Effect | Question::Unmatched | Question::Fix | Question::Approval)
+        })
 }
 
 /// Names an answer by the messages that it covers, so that it is never replayed for others.

@@ -44,7 +44,6 @@ const CONNECTION_FLAGS: [&str; 7] =
 
 pub(super) static COMMAND: Subcommand = Subcommand {
     name: "redrive",
-    aliases: &[],
     messages: Catalog::new(
         include_str!("../../../messages/redrive.en.json"),
         include_str!("../../../messages/redrive.th.json"),

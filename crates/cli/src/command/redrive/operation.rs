@@ -3,8 +3,7 @@
 use super::Incident;
 use super::triage::Triage;
 use crate::command::Error;
-use intake::internal::{HOLD_COPIES, Likeness};
-use intake::{Analysis, Reason, Row, is_named_as_key};
+use intake::{Analysis, HOLD_COPIES, Likeness, Reason, Row, is_named_as_key};
 use lifecycle::Gate;
 use std::collections::BTreeMap;
 

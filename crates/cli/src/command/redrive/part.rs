@@ -7,7 +7,7 @@ use super::triage::Triage;
 use crate::command::Error;
 use intake::{Differences, Selector};
 use report::Color;
-use report::triage::{describe_body, describe_comparison, group_name};
+use report::triage::{describe_body, describe_differences, group_name};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -114,19 +114,18 @@ impl Incident<'_> {
             self.context.options.paint(Color::Bold, &heading)
         ))?;
         self.show_sample(triage, part.members[0], MAX_EXCERPT)?;
-        let comparison = triage.analysis.compare(&part.members);
-        let differences = &comparison.differences;
+        let differences = triage.analysis.compare(&part.members);
         if !differences.fields.is_empty() {
             self.say("part.differs", &[])?;
         }
         for (index, line) in
-            describe_comparison(&triage.analysis, &comparison, &self.context.options).iter().enumerate()
+            describe_differences(&triage.analysis, &differences, &self.context.options).iter().enumerate()
         {
             let number =
                 if index < differences.fields.len() { format!("{:>2}  ", index + 1) } else { String::new() };
             self.print(&wrap(&format!("  {number}{line}")))?;
         }
-        Ok(comparison.differences)
+        Ok(differences)
     }
 
     /// Prints a whole message for each value that differs, the rarest first.

@@ -12,7 +12,7 @@ use super::terminal::{BACK, REPLAY, wrap};
 use super::triage::Triage;
 use crate::command::context::Source;
 use crate::command::{Error, Status};
-use intake::internal::{BlockingCopies, blocking_copies};
+use intake::BlockingCopies;
 use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::json;
@@ -159,7 +159,7 @@ impl Incident<'_> {
             });
         }
         // A held copy got no question, but it may have caused the side effect. Its original's other questions wait for that.
-        let BlockingCopies { originals, copies } = blocking_copies(&triage.analysis);
+        let BlockingCopies { originals, copies } = triage.analysis.blocking_copies();
         for (asked, covered) in
             [(&copies, &copies), (&originals, &BTreeSet::new())].into_iter().filter(|_| !copies.is_empty())
         {

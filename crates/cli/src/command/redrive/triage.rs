@@ -5,8 +5,7 @@ use super::{COMMAND, Incident};
 use crate::command::Error;
 use crate::command::context::Source;
 use crate::command::triage::{diagnostic, read_evidence};
-use intake::internal::Phrasing;
-use intake::{Analysis, Ledger, Options, Question, Reason, Row, Selector, Standing};
+use intake::{Analysis, Ledger, Options, Phrasing, Question, Reason, Row, Selector, Standing};
 use lifecycle::Gate;
 use report::triage::sentence;
 use std::collections::BTreeMap;
@@ -81,12 +80,12 @@ pub(super) fn is_settled(row: &Row) -> bool {
 /// The side effect and the fix are asked only once nothing else is open, so any other open question is the reason.
 fn hold_reason(row: &Row) -> Option<Reason> {
     let earlier = row.inquiry().open.into_iter().find_map(|question| match question {
-        Question::Effect | Question::Fix | Question::Approval => None,
+        Question::Effect | Question::Unmatched | Question::Fix | Question::Approval => None,
         Question::Dead => row.reason(Gate::Quarantined),
         // The schema shares its gate with the fix.
         Question::Schema => Some(Reason::SupportUnknown),
         Question::Creation | Question::TimeToLive => row.reason(Gate::Age),
-        Question::Operation => row.reason(Gate::Identity),
+        Question::Operation | Question::Independence => row.reason(Gate::Identity),
         Question::Encoding | Question::Original => row.reason(Gate::Body),
         Question::Redrives | Question::RedriveBudget => row.reason(Gate::RedriveBudget),
     });
