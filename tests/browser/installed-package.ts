@@ -24,7 +24,7 @@ export async function expectPackageToRun(project: string, page: Page, elsewhere:
   const run = (program: string, args: string[], input = '') => execFileSync(program, args, { cwd: project, encoding: 'utf8', input });
   const example = /```js engine\n(.*?)```/s.exec(readFileSync(`${project}/node_modules/dlq-lab/README.md`, 'utf8'))?.[1];
   expect(run('node', ['--input-type=module'], example)).toBe('QUARANTINED\n');
-  expect(run('npx', ['--offline', 'dlq-lab', 'crontab', '--zone', 'UTC', '--week', '2026-03-14'], '0 2 * * * backup\n')).toContain(
+  expect(run('npx', ['--offline', 'dlq-lab', 'cron', '--zone', 'UTC', '--week', '2026-03-14'], '0 2 * * * backup\n')).toContain(
     '2026-03-09',
   );
   const origin = await elsewhere.serve({

@@ -3,8 +3,7 @@
 // The page imports `folders` too. A browser has no folders: it gets them as they were when the page was built.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
-import { drills } from '../src/core/types/drill.ts';
-import { drills as version1Drills } from '../src/core/types/incident.ts';
+import { drills, version1Drills } from '../src/core/types/incident.ts';
 import { type LabName, order } from '../src/site/structure.ts';
 import { folderOf, locatedManifests, manifests, source } from './manifests.ts';
 

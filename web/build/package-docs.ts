@@ -8,9 +8,9 @@ export function writeDocs(root: string, folder: string): void {
   cpSync(`${root}/web/package/README.md`, `${folder}/README.md`);
   // The folder is kept between builds, and a page may have been deleted since.
   rmSync(`${folder}/docs`, { recursive: true, force: true });
-  for (const name of ['EMBEDDING.md', 'docs']) cpSync(`${root}/${name}`, `${folder}/${name}`, { recursive: true });
+  for (const name of ['CHANGELOG.md', 'EMBEDDING.md', 'docs']) cpSync(`${root}/${name}`, `${folder}/${name}`, { recursive: true });
   const docs = readdirSync(`${folder}/docs`, { recursive: true, encoding: 'utf8' });
-  const pages = ['README.md', 'EMBEDDING.md', ...docs.map((name) => `docs/${name.replaceAll('\\', '/')}`)];
+  const pages = ['README.md', 'CHANGELOG.md', 'EMBEDDING.md', ...docs.map((name) => `docs/${name.replaceAll('\\', '/')}`)];
   for (const page of pages.filter((name) => name.endsWith('.md'))) {
     const sourceFolder = page === 'README.md' ? 'web/package' : posix.dirname(page);
     let markdown = readFileSync(`${folder}/${page}`, 'utf8');

@@ -130,15 +130,13 @@ test('in Node the example of docs/reference/library.md writes the link of a scen
   expect(printed('scenario.js')).toEqual([/\/\/ (4\.\S+)/.exec(example)?.[1]]);
 });
 
-test('in Node the example of docs/reference/library.md replays a code, and the adapter decides on dead letters', () => {
+test('in Node the example of docs/reference/library.md replays a code, and triage decides on dead letters', () => {
   const [, example] = /```js codes\n(.*?)```/s.exec(contract) ?? [];
-  const adapter = `import { readFileSync } from 'node:fs';
-    import { readDeadLetters } from 'dlq-lab/engine';
-    const messages = await readDeadLetters(readFileSync('export.json'));
-    for (const { record, decision } of messages.decide({ policy: { operation: 'body.operation_id', ttl_seconds: 864_000 } })) {
-      console.log(record.place.number, decision.operation, decision.reason);
-    }`;
-  writeFileSync(`${project}/letters.js`, `${adapter}\n${example}`);
+  const triage = `import { readFileSync } from 'node:fs';
+    import { analyzeDeadLetters } from 'dlq-lab/engine';
+    const { messages } = await analyzeDeadLetters(readFileSync('export.json'), { terms: { operation: 'body.operation_id', ttl: '10d' } });
+    for (const { place, operation_id, hold } of messages) console.log(place.number, operation_id, hold);`;
+  writeFileSync(`${project}/letters.js`, `${triage}\n${example}`);
   writeFileSync(`${project}/export.json`, sample('sqs-1-standard.json'));
   expect(printed('letters.js')).toEqual(['1 pay-7f31 approval_required', 'student right']);
 });
@@ -151,7 +149,7 @@ test('in Node the example of docs/library.md writes the plan of an incident', ()
   expect(Object.keys(contents(`${project}/plan/bodies`))).toHaveLength(170);
 });
 
-test('in Node drill() plays both versions, and incident() refuses version 2', () => {
+test('in Node drill() and incident() play both versions', () => {
   writeFileSync(`${project}/versions.js`, `import { drill, incident, verifyCodes } from 'dlq-lab/engine';
     for (const variant of ['payments-7', 'payments-v2-7']) {
       const { debrief } = (await drill(variant)).act({ type: 'close' }).screen;
@@ -162,7 +160,7 @@ test('in Node drill() plays both versions, and incident() refuses version 2', ()
     }
     await drill('payments-v2').catch((error) => console.log(error.name));
     try { (await drill('agent-v2-1')).act({ type: 'redrive' }); } catch (error) { console.log(error.code); }`);
-  expect(printed('versions.js')).toEqual(['1 payments right opened opened', '2 payments-v2 right DlqLabError DlqLabError', 'DlqLabError', 'bad_argument']);
+  expect(printed('versions.js')).toEqual(['1 payments right opened opened', '2 payments-v2 right opened opened', 'DlqLabError', 'bad_argument']);
 });
 
 test('in Node the example of docs/reference/library.md plays a drill, and the reference’s code verifies', () => {
@@ -200,7 +198,7 @@ test("a link of a lab with other rules or a message of its own leads to the same
 test('every machine runs in Node, and a program ends when it is done', { tag: '@gate' }, () => {
   writeFileSync(
     `${project}/machines.js`,
-    `import { clocks, crashPoints, flow, periodic, readCrontab, timers, verifyCodes, workflow } from 'dlq-lab/engine';
+    `import { analyzeCron, clocks, crashPoints, flow, periodic, timers, verifyCodes, workflow } from 'dlq-lab/engine';
     const crash = await crashPoints();
     crash.open('1.delivery....at-least-once');
     console.log(crash.finish().view.ledger.verdict);
@@ -209,7 +207,7 @@ test('every machine runs in Node, and a program ends when it is done', { tag: '@
     const scene = await flow();
     scene.begin('poison');
     console.log(scene.run().length > 1);
-    const { week } = await readCrontab('0 2 * * * a\\n0 2 * * * b\\n', { zone: 'Asia/Bangkok', firstDay: 20_444 });
+    const { week } = await analyzeCron('0 2 * * * a\\n0 2 * * * b\\n', { zone: 'Asia/Bangkok', first_day: 20_444 });
     console.log(week.peak.load, week.peak.minute);
     const codes = await verifyCodes(['dlq1.second-time.1.x..AAAAAAA', 'nothing']);
     console.log(codes.map(({ verdict }) => verdict).join(' '));`,
@@ -238,21 +236,21 @@ test('a server that renders pages can import the element', () => {
 test('in a terminal npx decides on an export, from a file and through a pipe', { tag: '@gate' }, () => {
   const dlqLab = (words: string[], input?: Buffer) => spawnSync(`${project}/node_modules/.bin/dlq-lab`, words, { cwd: project, encoding: 'utf8', input });
   writeFileSync(`${project}/export.json`, sample('sqs-1-standard.json'));
-  const held = spawnSync('npx', ['--offline', 'dlq-lab', 'letters', 'export.json', '--operation', 'body.operation_id'], { cwd: project, encoding: 'utf8' });
+  const held = spawnSync('npx', ['--offline', 'dlq-lab', 'triage', 'export.json', '--operation', 'body.operation_id'], { cwd: project, encoding: 'utf8' });
   expect(held.stderr).toBe('');
   expect(held.stdout).toContain('Amazon SQS, 1 message: 0 can be redriven, 1 held');
   expect(held.stdout).toContain('pay-7f31');
   expect(held.status).toBe(1);
-  const settings = dlqLab(['settings'], readFileSync(new URL('../../settings/11-reserved-one.tf', import.meta.url)));
+  const settings = dlqLab(['config'], readFileSync(new URL('../../settings/11-reserved-one.tf', import.meta.url)));
   expect(settings.stderr).toBe('');
   expect(settings.stdout).toContain('[dead_untried]');
   expect(settings.status).toBe(1);
-  const inThai = dlqLab(['letters', '--lang', 'th'], sample('kafka-connect-1-kcat.jsonl'));
+  const inThai = dlqLab(['triage', '--lang', 'th'], sample('kafka-connect-1-kcat.jsonl'));
   expect(inThai.stdout).toContain('Apache Kafka, 1 ข้อความ');
-  const missing = dlqLab(['letters', 'no-such-file.json']);
+  const missing = dlqLab(['triage', 'no-such-file.json']);
   expect(missing.stderr).toContain('cannot_read');
   expect(missing.status).toBe(2);
-  expect(dlqLab(['crontab', '--zone', 'Asia/Bangkok', '--week', '2026-03-14'], Buffer.from('0 2 * * * a\n5 2 * * * b\n')).stdout).toContain('2026-03-09');
+  expect(dlqLab(['cron', '--zone', 'Asia/Bangkok', '--week', '2026-03-14'], Buffer.from('0 2 * * * a\n5 2 * * * b\n')).stdout).toContain('2026-03-09');
 });
 
 test('the npm command names the same version and commit as the native one', () => {
@@ -265,7 +263,7 @@ test('its types hold for who uses it, in JSX too, and stop who errs', () => {
   writeFileSync(
     `${project}/use.ts`,
     `import type { Theme } from 'dlq-lab';
-    import { check, crashPoints, drill as openDrill, incident, Lifecycle, readCrontab, readDeadLetters, type Report } from 'dlq-lab/engine';
+    import { analyzeCron, analyzeDeadLetters, check, crashPoints, drill as openDrill, incident, Lifecycle, type Report } from 'dlq-lab/engine';
     const theme: Theme = 'dark';
     const lab = document.querySelector('dlq-lab')!;
     lab.addEventListener('dlq-lab-step', ({ detail }) => detail.link.length);
@@ -273,24 +271,20 @@ test('its types hold for who uses it, in JSX too, and stop who errs', () => {
     const report: Report = await check('p3-1-12~r5');
     const { record } = (await Lifecycle.load()).view();
     console.log(theme, report.states.toFixed(), record.operation_id.length);
-    const letters = await readDeadLetters(new Uint8Array());
-    const [letter] = letters.decide({ policy: { ttl_seconds: 60 }, common: { fixed: { value: true, who: 'Malee', source: 'OPS-1', when: 0 } } });
-    console.log(letter?.decision.reason?.length, (await crashPoints()).screen().link?.length);
-    const crontab = await readCrontab('');
-    if (typeof crontab !== 'string') console.log(crontab.week.peak.load.toFixed());
+    const { messages } = await analyzeDeadLetters(new Uint8Array(), { terms: { ttl: '1m', fixed: true, who: 'on-call', source: 'OPS-1' } });
+    console.log(messages[0]?.hold?.length, (await crashPoints()).screen().link?.length);
+    console.log((await analyzeCron('0 2 * * * a')).week.peak.load.toFixed());
     const drill = await incident('payments-7');
     console.log(drill.act({ type: 'hold', groups: ['1'], reason: 'no_fix' }).screen.counts.held.toFixed());
     // @ts-expect-error
     drill.act({ type: 'hold' });
-    // @ts-expect-error
-    console.log(drill.screen().screen.drill === 'missing-row');
     const run = await openDrill('missing-row-7');
     const { screen } = run.act({ type: 'send_rest' });
     console.log(screen.drill === 'later', screen.channel[0]?.topic.type === 'later', screen.debrief?.findings[0]?.kind === 'later', screen.elapsed.toFixed());
     // @ts-expect-error
     run.act({ type: 'redrive', groups: [] });
     // @ts-expect-error
-    letters.decide({ policy: { ttl: 60 } });
+    await analyzeDeadLetters('', { terms: { rules: [{ where: {}, effect: 'maybe' }] } });
     // @ts-expect-error
     lab.compact = 'yes';
     // @ts-expect-error

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from '@playwright/test';
-import type { Decision, Record, Summary } from '../../../web/src/core/types/intake.ts';
+import type { TriageResult } from '../../../web/src/core/types/intake.ts';
 import { type PeriodicView, scenes } from '../../../web/src/core/types/periodic.ts';
 import { ledTwice } from '../../../web/src/labs/periodic/day-events.ts';
 import { coreModule as core } from '../core-module.ts';
@@ -12,20 +12,18 @@ const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.u
 
 test('each sample of a dead letter is read in wasm as it is natively, and only what JSON can say crosses', async () => {
   test.slow();
-  const { BenchLab } = await core('command');
+  const { TriageAnalyzer } = await core('command');
   const folder = path('../../intake/samples');
   const index = JSON.parse(readFileSync(`${folder}/index.json`, 'utf8')) as { file: string; body_sha256: string | null }[];
   for (const { file, body_sha256 } of index) {
-    const lab = new BenchLab(readFileSync(`${folder}/${file}`), null);
-    const summary = lab.summary() as Summary;
-    expect(summary.refusal, file).toBeNull();
-    const records = Array.from({ length: summary.records }, (_, at) => lab.record(at) as Record);
-    const hashes = records.flatMap(({ body }) => ('body' in body ? [body.body.sha256, body.body.span_sha256] : []));
-    const isLossy = records.some(({ body }) => 'absent' in body || !body.body.is_exact || !body.body.is_complete);
-    if (body_sha256 && !isLossy) expect(hashes, file).toContain(body_sha256);
-    const decisions = records.map((_, at) => lab.decision(at) as Decision);
+    const lab = TriageAnalyzer.withDefaults([file], [readFileSync(`${folder}/${file}`)], new TextEncoder().encode('{}'), undefined, [], []);
+    const result = lab.result() as TriageResult;
+    expect(result.unreadable, file).toEqual([]);
+    const { body } = JSON.parse(lab.report('json', {})).record;
+    const isLossy = 'absent' in body || !body.body.is_exact || !body.body.is_complete;
+    if (body_sha256 && !isLossy) expect(result.messages.map(({ sha256 }) => sha256), file).toContain(body_sha256);
     // No Map, BigInt, undefined or class.
-    for (const value of [summary, ...records, ...decisions]) expect(isDeepStrictEqual(JSON.parse(JSON.stringify(value)), value), file).toBe(true);
+    for (const value of [result, lab.overview(), lab.gates(1, 'en')]) expect(isDeepStrictEqual(JSON.parse(JSON.stringify(value)), value), file).toBe(true);
     lab.free();
   }
 });

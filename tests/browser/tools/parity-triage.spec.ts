@@ -73,13 +73,13 @@ test('the page saves the reports of the CLI and the package', { tag: '@gate' }, 
   expect(await saved(words.files.markdown)).toBe(printed('--format', 'markdown', '--no-redact'));
 });
 
-test('body and resend take a record or its index, also after an unreadable record', async () => {
-  const messages = await (await engine()).readDeadLetters(first.content);
-  expect(messages.records.map(({ place }) => place.number)).toEqual([1, 3]);
-  for (const [index, record] of messages.records.entries()) {
-    for (const key of [index, record]) {
-      expect(new TextDecoder().decode(messages.body(key))).toBe(ids.map(body)[index]);
-      expect(messages.resend(key)).toHaveProperty('no_command');
+test('body and command take a message or its index, also after an unreadable record', async () => {
+  const analysis = await (await engine()).analyzeDeadLetters(first);
+  expect(analysis.messages.map(({ place }) => place.number)).toEqual([1, 3]);
+  for (const [index, message] of analysis.messages.entries()) {
+    for (const key of [index, message]) {
+      expect(new TextDecoder().decode(analysis.body(key))).toBe(ids.map(body)[index]);
+      expect(() => analysis.command(key)).toThrow(expect.objectContaining({ code: 'no_resend' }));
     }
   }
 });

@@ -1,19 +1,14 @@
 // The machines for a program without a page. Each is loaded when it is first asked for.
 import type { CronAnalysis } from './cron.ts';
 import type { CronOptions } from '../../tools/cron/cron-options.ts';
-import type { CrontabOptions, CrontabResult } from './read-crontab.ts';
-import type { DeadLetters } from './dead-letters.ts';
 import type { ConfigAnalysis, ConfigFixes, ConfigOptions, FixedFile } from './config.ts';
 import type { DrillRun } from './drill.ts';
 import type { FlowEngine } from './flow-session.ts';
-import type { IncidentRun } from '../../labs/incident/client.ts';
 import type { PeriodicEngine } from '../../labs/periodic/periodic-client.ts';
 import type { Inputs } from '../../core/inputs.ts';
 import type { DeadLetterAnalysis, TriageOptions } from './triage.ts';
 import type { Row as ClocksRow, ScreenView as ClocksScreen } from '../../core/types/clocks.ts';
-import type { Refusal as CrontabRefusal } from '../../core/types/crontab.ts';
 import type { Cell as CrashCell, ScreenView as CrashScreen } from '../../core/types/delivery.ts';
-import type { Format } from '../../core/types/intake.ts';
 import type { Row as CodeRow } from '../../core/types/levels.ts';
 import type { ScreenView as TimersScreen, VariantRow } from '../../core/types/timers.ts';
 import type { ScreenView as WorkflowScreen } from '../../core/types/workflow.ts';
@@ -55,15 +50,7 @@ export interface Workflow extends Stepped<WorkflowScreen> {
   finish(): WorkflowScreen;
 }
 
-export type { DeadLetters, FlowEngine as Flow, PeriodicEngine as Periodic };
-export type { DecidedLetter, PartialTerms } from './dead-letters.ts';
-
-/**
- * Reads dead letters as the tools of their system print them; the text of a string is taken as UTF-8. `system` names the system where
- * it is not to be recognised.
- */
-export const readDeadLetters = async (from: Uint8Array | string, system?: Format): Promise<DeadLetters> =>
-  (await import('./dead-letters.ts')).DeadLetters.read(from, system);
+export type { FlowEngine as Flow, PeriodicEngine as Periodic };
 
 export type { DeadLetterAnalysis, TriageGate, TriageMessage, TriageOptions, TriageOverview, TriageRule } from './triage.ts';
 
@@ -77,7 +64,7 @@ export type { ConfigAnalysis, ConfigFixes, ConfigOptions, FixedFile };
 export const analyzeConfig = async (inputs: Inputs, options: ConfigOptions = {}): Promise<ConfigAnalysis> =>
   (await import('./config.ts')).analyzeConfig(inputs, options);
 
-export const crashPoints = async (): Promise<CrashPoints> => (await import('../../labs/delivery/delivery-client.ts')).DeliveryEngine.load(false);
+export const crashPoints = async (): Promise<CrashPoints> => (await import('../../labs/delivery/delivery-client.ts')).DeliveryEngine.load();
 
 export const timers = async (): Promise<Timers> => (await import('../../labs/timers/timers-client.ts')).TimersEngine.load();
 
@@ -95,24 +82,14 @@ export type { DrillAction, DrillEvent, DrillQuery, DrillRun, DrillView } from '.
 export const drill = async (variantOrLink: string): Promise<DrillRun> =>
   (await (await import('../../labs/incident/client.ts')).IncidentEngine.load()).openDrill(variantOrLink);
 
-export type { Action as IncidentAction, DrillView as IncidentView, Query as IncidentQuery } from '../../core/types/incident.ts';
-export type { IncidentRun };
+/** The same function as {@link drill}. The manual teaches both names. */
+export const incident = drill;
 
-/** Plays only `first-incident`, `payments` and `agent`, with the actions and types of version 1. Prefer {@link drill}. */
-export const incident = async (variantOrLink: string): Promise<IncidentRun> =>
-  (await (await import('../../labs/incident/client.ts')).IncidentEngine.load()).open(variantOrLink);
-
-export type { CronAnalysis, CronOptions, CrontabOptions };
+export type { CronAnalysis, CronOptions };
 
 /** Describes schedules and finds mistakes and overlaps, as `dlq-lab cron` does. Rejects blank or oversized input and invalid options. */
 export const analyzeCron = async (inputs: Inputs, options: CronOptions = {}): Promise<CronAnalysis> =>
   (await import('./cron.ts')).analyzeCron(inputs, options);
-
-/** One week of a crontab, or an error code: `bad_zone` for an unknown zone. Prefer {@link analyzeCron}, which has all diagnostics. */
-export async function readCrontab(from: Uint8Array | string, options: CrontabOptions = {}): Promise<CrontabResult | CrontabRefusal> {
-  const { read } = await import('./read-crontab.ts');
-  return read(typeof from === 'string' ? new TextEncoder().encode(from) : from, options);
-}
 
 export interface VerifyOptions {
   /** Authors' exercises, as JSON or as objects, whose codes count too. An invalid one rejects the call, with its `field`. */

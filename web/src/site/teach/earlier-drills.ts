@@ -1,6 +1,6 @@
 // Whether a teacher already uses the earlier drills. Nobody else is offered them, because their names resemble today's.
 import { storageKeys } from '../../core/storage.ts';
-import { drills } from '../../core/types/incident.ts';
+import { version1Drills } from '../../core/types/incident.ts';
 import { exerciseKey } from '../../teach/gradebook/sets.ts';
 import { storedAssignment } from '../../teach/gradebook/stored-assignment.ts';
 import { keptTexts } from '../../ui/kept-texts.ts';
@@ -11,5 +11,5 @@ import { storageKeyOf } from '../registry.ts';
 export function usesEarlierDrills(): boolean {
   const [assigned, runs] = [storedAssignment(), keptTexts(storageKeys.drills(undefined))];
   const isUsed = (drill: string) => assigned?.has(exerciseKey('incident', drill)) || runs.has(`run.${drill}`);
-  return drills.some(isUsed) || storedCodes(storageKeyOf('incident')) !== '';
+  return version1Drills.some(isUsed) || storedCodes(storageKeyOf('incident')) !== '';
 }

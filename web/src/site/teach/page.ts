@@ -3,8 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { outline } from '../../../build/outline.ts';
 import { form } from '../../core/form.ts';
-import { type DrillId, drills } from '../../core/types/drill.ts';
-import { drills as earlierDrills } from '../../core/types/incident.ts';
+import { type DrillId, drills, version1Drills } from '../../core/types/incident.ts';
 import type { Course } from '../../teach/gradebook/sets.ts';
 import '../../teach/authoring/authoring-element.ts';
 import '../../teach/gradebook/gradebook-element.ts';
@@ -62,7 +61,7 @@ function drillLink(
         .replace(/^0+(?=\d)/, ''),
     });
   const option = (id: DrillId) => html`<option value=${id} ?selected=${id === drill}>${navigationTexts[language].drills[id]}</option>`;
-  const earlier = offersEarlierDrills ? html`<optgroup label=${words.earlier.name}>${earlierDrills.map(option)}</optgroup>` : nothing;
+  const earlier = offersEarlierDrills ? html`<optgroup label=${words.earlier.name}>${version1Drills.map(option)}</optgroup>` : nothing;
   return html`<section class="site-card" id="drill">
     <h2>${words.assign}</h2>
     <p>${words.assignLead}</p>

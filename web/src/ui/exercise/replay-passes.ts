@@ -2,7 +2,7 @@
 // Format version 1 is a query string: `passed.DRILL=true&own.DRILL=LINK`. The link tells a reload from somebody else's run.
 import { fieldOf } from '../../core/links.ts';
 import { storageKeys } from '../../core/storage.ts';
-import type { Screen } from '../../core/types/drill.ts';
+import type { Screen } from '../../core/types/incident.ts';
 import { keepTexts, keptTexts } from '../kept-texts.ts';
 
 export const wasPassedOnReplay = (name: string): boolean => keptTexts(storageKeys.replayPasses(undefined)).has(`passed.${name}`);
