@@ -20,7 +20,7 @@ jobs:
       fail-fast: false
       matrix:
         # Stages that need the same build share a job.
-        stages: [lint, vectors native journey, judges databases, brokers, api types wasm bench, page manual, site code tools, embed hosts browsers]
+        stages: [lint, vectors native journey, judges databases, brokers, types wasm bench, page manual, site code tools, embed hosts browsers]
     steps:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/toolchain

@@ -11,21 +11,20 @@ const EVERY_PAGE: &str = "lint types embed journey site page code tools hosts br
 /// A change in one group of labs. Of the page stages, only that group's tests run.
 const LAB: &str = "lint types site page code tools hosts browsers";
 /// The crates that the CLI is made of: `report`, its dependencies, and the CLI's own source.
-const TOOL_CRATE: &str = "lint native judges api types brokers tools site manual bench";
+const TOOL_CRATE: &str = "lint native judges types brokers tools site manual bench";
 /// The CLI only re-exports these, so they need no broker.
-const TEACHING_CRATE: &str = "native judges api wasm";
+const TEACHING_CRATE: &str = "native judges wasm";
 
 /// Stage lists by path prefix. The first matching prefix decides. A path without a rule selects every stage.
 ///
-/// Under `web/src`, `native` is listed where a Rust test reads a file, and `api` where the package's declarations may come from.
-const RULES: [(&str, &[&str]); 40] = [
+/// Under `web/src`, `native` is listed where a Rust test reads a file.
+const RULES: [(&str, &[&str]); 36] = [
     // Every lab and every tool is built on these.
     ("crates/canonical/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
     ("crates/machine/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
     ("crates/lifecycle/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
     // `levels` reads exercises and gradebooks with this crate.
     ("crates/scanner/", &[EVERY_PAGE, TOOL_CRATE, "wasm"]),
-    // The periodic jobs lab parses its schedules with these two.
     ("crates/syntax/", &[TOOL_CRATE, "page wasm"]),
     ("crates/crontab/", &[TOOL_CRATE, "page wasm"]),
     ("crates/codecheck/", &[TOOL_CRATE, "code page hosts databases"]),
@@ -34,7 +33,7 @@ const RULES: [(&str, &[&str]); 40] = [
     ("crates/report/", &[TOOL_CRATE, "code"]),
     ("crates/cli/check/", &[TOOL_CRATE, "code databases"]),
     ("crates/cli/", &[TOOL_CRATE, "code"]),
-    ("crates/redrive/", &["lint native api brokers tools site manual"]),
+    ("crates/redrive/", &["lint native brokers tools site manual"]),
     ("crates/delivery/", &[LAB, TEACHING_CRATE, "databases"]),
     ("crates/patterns/", &[LAB, TEACHING_CRATE, "databases"]),
     ("crates/schedule/", &[LAB, TEACHING_CRATE, "databases bench"]),
@@ -42,30 +41,26 @@ const RULES: [(&str, &[&str]); 40] = [
     ("crates/incident/", &[LAB, TEACHING_CRATE, "bench"]),
     ("crates/stage/", &[LAB, "native bench"]),
     ("crates/levels/", &[EVERY_PAGE, TEACHING_CRATE]),
-    ("crates/bindings/", &[EVERY_PAGE, "api wasm"]),
-    ("crates/glue/", &[EVERY_PAGE, "vectors api wasm"]),
+    ("crates/bindings/", &[EVERY_PAGE, "wasm"]),
+    ("crates/glue/", &[EVERY_PAGE, "vectors wasm"]),
     // The SQL judge takes psycopg from the broker tests' environment.
     ("tests/redrive/requirements.txt", &["lint brokers databases"]),
     ("tests/redrive/", &["lint brokers"]),
     // The CLI's tests check these handlers too.
     ("tests/databases/handlers/", &["lint judges databases"]),
     ("tests/databases/", &["lint databases"]),
-    ("tests/compatibility/", &["lint api"]),
     ("tests/wasm/", &["lint vectors wasm"]),
     // The broker tests share their Python environment with MkDocs.
     ("tests/browser/mkdocs/requirements.txt", &[EVERY_PAGE, "brokers"]),
     ("tests/browser/", &[EVERY_PAGE]),
-    ("web/src/tools/cron/", &[PAGE_SOURCE, "api tools"]),
     ("web/src/tools/", &[PAGE_SOURCE, "tools"]),
     // Most other labs and every host import from these two folders.
-    ("web/src/labs/lifecycle/", &[EVERY_PAGE, "native api"]),
+    ("web/src/labs/lifecycle/", &[EVERY_PAGE, "native"]),
     ("web/src/exercises/dlq/", &[EVERY_PAGE, "native"]),
     ("web/src/labs/model-checker/", &[LAB, "manual bench"]),
-    ("web/src/labs/incident/client.ts", &[LAB, "manual api"]),
-    ("web/src/labs/periodic/periodic-client.ts", &[LAB, "manual api"]),
     ("web/src/labs/", &[LAB, "manual"]),
     ("web/src/exercises/", &[LAB, "manual"]),
-    ("web/src/", &[EVERY_PAGE, "api"]),
+    ("web/src/", &[EVERY_PAGE]),
 ];
 
 /// The one page of the manual that the site also shows.
@@ -137,7 +132,7 @@ fn affected(path: &str) -> Option<Vec<&'static str>> {
     }
     // The site's registry and the package's declarations list every lab.
     if path.starts_with("web/src/") && path.ends_with("/manifest.json") {
-        return Some(EVERY_PAGE.split(' ').chain(["api"]).collect());
+        return Some(EVERY_PAGE.split(' ').collect());
     }
     // A crate's dependencies and features can change how every other crate is built.
     if path.ends_with("/Cargo.toml") {
@@ -186,9 +181,9 @@ mod tests {
     fn shared_page_code_selects_every_page_test_but_no_broker_database_or_judge() {
         let pages = "types site page code tools hosts browsers manual bench";
         for (path, others) in [
-            ("web/src/ui/lab.ts", "lint embed journey api"),
-            ("web/src/labs/flow/manifest.json", "lint embed journey api"),
-            ("web/src/labs/lifecycle/gates.ts", "lint embed native journey api"),
+            ("web/src/ui/lab.ts", "lint embed journey"),
+            ("web/src/labs/flow/manifest.json", "lint embed journey"),
+            ("web/src/labs/lifecycle/gates.ts", "lint embed native journey"),
             ("tests/browser/lab.ts", "lint embed journey"),
         ] {
             assert_eq!(selected(&[path]), format!("{others} {pages}"), "{path}");
@@ -201,9 +196,7 @@ mod tests {
             ("web/src/labs/lifecycle/situations.json", "native"),
             ("web/src/exercises/dlq/custom/words.en.ts", "native"),
             ("web/src/exercises/flow/stories.th.json", "native"),
-            ("web/src/labs/incident/client.ts", "api"),
             ("docs/reference/differences.md", "page"),
-            ("web/src/tools/cron/cron-options.ts", "api"),
             ("tests/browser/mkdocs/requirements.txt", "brokers"),
         ] {
             assert!(stages(&[path.to_owned()]).contains(&stage), "{path}");
@@ -212,7 +205,7 @@ mod tests {
 
     #[test]
     fn the_redrive_script_selects_the_brokers_and_what_contains_it() {
-        assert_eq!(selected(&["crates/redrive/redrive/run.py"]), "lint native api brokers site tools manual");
+        assert_eq!(selected(&["crates/redrive/redrive/run.py"]), "lint native brokers site tools manual");
     }
 
     #[test]

@@ -7,7 +7,7 @@ use crate::{python, run_in_order, say, tidy, types};
 
 /// Runs the linters, fastest first, and stops at the first failure.
 pub(crate) fn lint() -> Outcome {
-    run_in_order(&[format, biome, tidy::tidy, python::check, clippy])
+    run_in_order(&[format, biome, tidy::tidy, python::check, clippy, rustdoc])
 }
 
 /// Type-checks the TypeScript against the release modules, and checks that its generated types match the Rust types.
@@ -49,4 +49,12 @@ fn clippy() -> Outcome {
         run(clippy.args(selection).args(["--", "--deny", "warnings"]), "Fix what Clippy reports above.")?;
     }
     Ok(())
+}
+
+/// Fails on any warning of rustdoc, such as a broken link, also in the comments of private items.
+fn rustdoc() -> Outcome {
+    say("rustdoc");
+    let mut doc = cargo(&["doc", "--quiet", "--no-deps", "--document-private-items"]);
+    doc.args(["--workspace", "--exclude=glue", "--exclude=wasm-tests", "--no-default-features"]);
+    run(doc.env("RUSTDOCFLAGS", "--deny=warnings"), "Fix the doc comments that rustdoc reports above.")
 }

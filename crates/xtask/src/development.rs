@@ -18,7 +18,7 @@ pub(crate) const MAIN_LAB: Module = Module { name: "lifecycle", title: "the main
 const COURSE: Module = Module { name: "course", title: "the course", features: "code,later-labs,stage" };
 const TOOLS: Module = Module { name: "tools", title: "the tools and triage cases", features: "readers" };
 
-/// The modules that compile while the server runs, in the order in which a visitor needs them. They are never released.
+/// The modules that compile while the server runs, in the order in which a visitor needs them. They never ship.
 pub(crate) const LATER: [Module; 2] = [COURSE, TOOLS];
 
 /// The module that stands in for a release module. No page loads the CLI, so it has none.

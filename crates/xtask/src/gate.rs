@@ -4,9 +4,9 @@ use crate::failure::{Failure, Outcome};
 use crate::remarks;
 
 /// The short suite's stages. Of the page and broker tests, it runs only the marked ones.
-pub(crate) const STAGES: [&str; 13] = [
-    "vectors", "native", "journey", "lint", "types", "api", "brokers", "site", "page", "code", "tools",
-    "hosts", "manual",
+pub(crate) const STAGES: [&str; 12] = [
+    "vectors", "native", "journey", "lint", "types", "brokers", "site", "page", "code", "tools", "hosts",
+    "manual",
 ];
 
 /// One kind of test that is marked for the short suite where it is written.

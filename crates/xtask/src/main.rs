@@ -30,7 +30,6 @@ mod tidy;
 mod types;
 mod uncompiled;
 mod moved;
-mod api;
 mod check;
 mod conformance;
 mod suites;
@@ -67,10 +66,8 @@ usage: cargo xtask COMMAND
   ci --changed [BASE]   of every test, those for what has changed since BASE (default HEAD)
   ci --failed           what failed in the last run that failed
   setup                 list, then install, the browsers, brokers and other programs for `ci`
-  check                 the stages lint, types and api
+  check                 the stages lint and types
   check --python        only Ruff and mypy
-  api                   the stage api: compare the Rust API, the package's types and the CLI with every release
-  api --record RELEASE  record this checkout's interfaces in tests/released/api
   types                 write the page's types from the Rust types
   build                 the static site, into dist/
   build --embed         only dlq-lab.js, its loader and embed.html, with five labs, into dist-embed/
@@ -102,8 +99,6 @@ fn main() -> ExitCode {
         (Some("dist"), [cli]) if cli == "--cli" => dist::cli(),
         (Some("check"), []) => ci::run(&stages::CHECKS),
         (Some("check"), [python]) if python == "--python" => python::check(),
-        (Some("api"), []) => ci::run(&["api"]),
-        (Some("api"), [record, release]) if record == "--record" => api::record(release),
         (Some("types"), []) => types::write(),
         (Some("build"), []) => build::full(),
         (Some("build"), [embed]) if embed == "--embed" => build::embed(),

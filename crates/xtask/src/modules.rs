@@ -59,16 +59,6 @@ const SHIPPED: &str = "wasm-small";
 /// The profile of the development server's modules.
 const UNOPTIMIZED: &str = "unoptimized";
 
-/// The module names of version 0.1, which are still accepted, with their current names.
-const FORMER_NAMES: [(&str, &str); 6] = [
-    ("window", "lifecycle"),
-    ("crash-levels", "crash_levels"),
-    ("bench", "dead_letter"),
-    ("flow-levels", "flow"),
-    ("schedule-levels", "schedule_levels"),
-    ("all", "forms"),
-];
-
 /// Builds every release module into `target/bindings/`.
 pub(crate) fn all() -> Outcome {
     setup::wasm_target()?;
@@ -144,8 +134,7 @@ pub(crate) fn built() -> Outcome<Vec<PathBuf>> {
 /// Builds one module, for a developer who is working on its lab. The other modules are not rebuilt.
 pub(crate) fn one(name: &str) -> Outcome {
     let names = names()?;
-    let found = FORMER_NAMES.iter().find(|(former, _)| *former == name).map_or(name, |(_, now)| now);
-    if !names.iter().any(|name| name == found) {
+    if !names.iter().any(|known| known == name) {
         return Err(Failure::new(
             format!("`{name}` is no module of the core"),
             format!("Say one of: {}.", names.join(", ")),
@@ -154,9 +143,9 @@ pub(crate) fn one(name: &str) -> Outcome {
     setup::wasm_target()?;
     setup::npm_packages()?;
     Stamp::forget(TOOLS_STAMP);
-    compile(group(found), [found].into_iter())?;
+    compile(group(name), [name].into_iter())?;
     glue_program()?;
-    finish(found)
+    finish(name)
 }
 
 /// Builds a module without optimization, into `target/serve/`.

@@ -106,8 +106,8 @@ pub(crate) fn check() -> Outcome {
 fn is_linted(file: &str) -> bool {
     let is_input =
         ["tests/settings/", "tests/crontabs/", "tests/schedules/"].iter().any(|it| file.starts_with(it));
-    let is_released = file.starts_with("tests/released/");
-    file.ends_with(".py") && !is_released && !is_input && !EXEMPT.contains(&file)
+    let is_stored = file.starts_with("tests/stored/");
+    file.ends_with(".py") && !is_stored && !is_input && !EXEMPT.contains(&file)
 }
 
 /// The handler exercises have no annotations, like their JavaScript counterparts.

@@ -1,7 +1,7 @@
 //! The stages of CI, and the builds that they share.
 
 use crate::failure::Outcome;
-use crate::{api, bench, brokers, build, check, modules, playwright, suites, test};
+use crate::{bench, brokers, build, check, modules, playwright, suites, test};
 
 /// A build that stages depend on. It runs at most once per command.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -79,12 +79,12 @@ const fn pages(name: &'static str) -> Stage {
 pub(crate) const QUICK: [&str; 3] = ["vectors", "native", "journey"];
 
 /// The stages of `cargo xtask check`.
-pub(crate) const CHECKS: [&str; 3] = ["lint", "types", "api"];
+pub(crate) const CHECKS: [&str; 2] = ["lint", "types"];
 
 const SITE: &[Build] = &[Build::Native, Build::Site];
 
 /// Every stage. `tests/README.md` says what each covers.
-pub(crate) const ALL: [Stage; 19] = [
+pub(crate) const ALL: [Stage; 18] = [
     stage("lint", &[], Lane::Compiler, check::lint),
     stage("vectors", &[], Lane::First, test::vectors),
     stage("embed", &[], Lane::First, playwright::embed),
@@ -92,7 +92,6 @@ pub(crate) const ALL: [Stage; 19] = [
     stage("journey", &[Build::Development], Lane::Compiler, test::journey),
     stage("judges", &[Build::Native], Lane::Compiler, test::judges),
     stage("databases", &[Build::Native], Lane::Compiler, test::databases),
-    stage("api", &[Build::Native, Build::Modules], Lane::Compiler, api::check),
     stage("types", &[Build::Modules], Lane::Compiler, check::types),
     stage("brokers", &[Build::Native], Lane::Servers, brokers::test),
     pages("site"),

@@ -13,9 +13,6 @@ use std::time::Instant;
 /// The tests that [`slow`] runs.
 const SLOW_TESTS: &str = include_str!("../slow-tests.txt");
 
-/// The name filter of [`released_cli`]. [`quick`] skips only this test and [`SLOW_TESTS`].
-const RELEASED_CLI: &str = "the_cli_keeps_the_contract_of_every_release";
-
 /// The program with the CLI's tests.
 const CLI: &str = "cli/cli";
 
@@ -33,7 +30,7 @@ enum Suite {
     Program { name: String, folder: String, executable: String },
 }
 
-/// Runs every native test except [`SLOW_TESTS`] and [`RELEASED_CLI`].
+/// Runs every native test except [`SLOW_TESTS`].
 pub(crate) fn quick() -> Outcome {
     let mut suites: Vec<_> = programs()?.iter().collect();
     uncompiled::check(&suites.iter().filter_map(|it| it.executable()).collect::<Vec<_>>())?;
@@ -43,8 +40,8 @@ pub(crate) fn quick() -> Outcome {
     check_each_parallel(&suites, |suite| {
         let name = suite.command(&[]).0;
         let slow = slow_selections(false).into_iter().filter(|(program, _)| program == name);
-        let filters = slow.flat_map(|(_, filters)| filters).chain([RELEASED_CLI]);
-        suite.run(&filters.flat_map(|it| ["--skip", it]).collect::<Vec<_>>(), &[]).map(drop)
+        let filters = slow.flat_map(|(_, filters)| filters);
+        suite.run(&filters.flat_map(|it| ["--skip", it]).collect::<Vec<_>>()).map(drop)
     })
 }
 
@@ -53,7 +50,7 @@ pub(crate) fn slow(has_systemd: bool) -> Outcome {
     let programs = programs()?;
     let mut selections = slow_selections(has_systemd);
     selections.retain(|(name, _)| scope::has_suite(name));
-    check_each_parallel(&selections, |(name, arguments)| select(programs, name, arguments, &[]))
+    check_each_parallel(&selections, |(name, arguments)| select(programs, name, arguments))
 }
 
 /// Runs the tests that a failure of [`Suite::run`] named.
@@ -61,7 +58,7 @@ pub(crate) fn rerun(tests: &[String]) -> Outcome {
     let programs = programs()?;
     check_each_parallel(tests, |test| {
         let (suite, name) = test.split_once(' ').unwrap_or((test, ""));
-        select(programs, suite, &[name, "--exact", "--include-ignored"], &[])
+        select(programs, suite, &[name, "--exact", "--include-ignored"])
     })
 }
 
@@ -73,30 +70,17 @@ fn slow_selections(has_systemd: bool) -> Vec<(String, Vec<&'static str>)> {
     all.map(|(folder, arguments)| (format!("{folder}/{folder}"), arguments)).collect()
 }
 
-/// Replays the CLI commands that were recorded for each release.
-pub(crate) fn released_cli() -> Outcome {
-    if !scope::has_suite(CLI) {
-        return Ok(());
-    }
-    select(programs()?, CLI, &[RELEASED_CLI], &[])
-}
-
-/// Adds this checkout's results to those commands.
-pub(crate) fn record_cli(release: &str) -> Outcome {
-    select(programs()?, CLI, &["released::"], &[("DLQ_LAB_RECORD_RELEASE", release)])
-}
-
 /// Runs the native tests that read the manual.
 pub(crate) fn manual() -> Outcome {
     let programs = programs()?;
-    ["config::", "reference::"].iter().try_for_each(|filter| select(programs, CLI, &[filter], &[]))
+    ["config::", "reference::"].iter().try_for_each(|filter| select(programs, CLI, &[filter]))
 }
 
 /// Runs some of one program's tests. It fails if none ran, as after a rename.
-fn select(programs: &[Suite], name: &str, arguments: &[&str], variables: &[(&str, &str)]) -> Outcome {
+fn select(programs: &[Suite], name: &str, arguments: &[&str]) -> Outcome {
     // A crate's unit tests and its integration tests are two programs of one name.
     let named = programs.iter().filter(|suite| suite.command(&[]).0 == name);
-    match named.map(|suite| suite.run(arguments, variables)).sum::<Outcome<usize>>()? {
+    match named.map(|suite| suite.run(arguments)).sum::<Outcome<usize>>()? {
         0 => Err(Failure::new(format!("`{}` selects no test in {name}", arguments.join(" ")), UPDATE)),
         _ => Ok(()),
     }
@@ -129,9 +113,8 @@ impl Suite {
     }
 
     /// Runs the suite, and returns how many tests passed. Prints one line if it passes, and all of its output if it fails.
-    fn run(&self, filters: &[&str], variables: &[(&str, &str)]) -> Outcome<usize> {
+    fn run(&self, filters: &[&str]) -> Outcome<usize> {
         let ((name, mut command), start) = (self.command(filters), Instant::now());
-        command.envs(variables.iter().copied());
         let result = command.output().map_err(|error| Failure::new(format!("{name}: {error}"), COMPILE))?;
         let printed = String::from_utf8_lossy(&result.stdout);
         if !result.status.success() {
@@ -245,7 +228,7 @@ mod tests {
     fn a_suite_that_fails_or_cannot_start_is_a_failure() {
         let run = |executable: &str, filter| {
             let [name, folder, executable] = ["a/b", ".", executable].map(String::from);
-            Suite::Program { name, folder, executable }.run(&[filter], &[]).is_ok()
+            Suite::Program { name, folder, executable }.run(&[filter]).is_ok()
         };
         let own = std::env::current_exe().unwrap();
         let own = own.to_str().unwrap();
@@ -267,7 +250,7 @@ mod tests {
     fn a_selection_that_runs_no_test_is_a_failure() {
         let executable = std::env::current_exe().unwrap().to_str().unwrap().to_owned();
         let programs = [Suite::Program { name: "a/b".into(), folder: ".".into(), executable }];
-        let runs = |name, filter| select(&programs, name, &[filter], &[]).is_ok();
+        let runs = |name, filter| select(&programs, name, &[filter]).is_ok();
         let test = "an_empty_or_incomplete_list_is_refused";
         assert_eq!([runs("a/b", test), runs("a/b", "renamed"), runs("a/c", test)], [true, false, false]);
     }

@@ -40,6 +40,11 @@ const RULES: &[Rule] = &[
         reason: "no hash order, clock, file, network, thread or environment in a core crate",
     },
     Rule {
+        pattern: r"#\[deprecated|@deprecated|doc\(hidden\)|\bmod (compat|internal)\b",
+        applies_to: |file| (rust(file) || file.starts_with("web/")) && !file.starts_with("crates/xtask/"),
+        reason: "no code is kept only for old programs; delete it, and put the step in CHANGELOG.md",
+    },
+    Rule {
         pattern: "[\u{e00}-\u{e7f}]",
         applies_to: |file| page(file),
         reason: "every word on screen stands in web/src/ui/text, or in its lab's words.LANGUAGE.ts",
