@@ -1,11 +1,12 @@
 // Compares the counts that the lanes picture draws with the core's, in every frame of its decisions. It needs no browser.
 import { expect, test } from '@playwright/test';
 import type { TemplateResult } from 'lit';
+import type { Snapshot } from '../../../web/src/core/types/flow.ts';
 import { consumerLagTopic } from '../../../web/src/labs/flow/decision/consumer-lag.ts';
 import { hotPartitionTopic } from '../../../web/src/labs/flow/decision/hot-partition.ts';
 import { poisonTopic } from '../../../web/src/labs/flow/decision/poison.ts';
 import { board } from '../../../web/src/labs/flow/lanes/board.ts';
-import { type Frame, frameAt, lanesRun } from '../../../web/src/labs/flow/lanes/model.ts';
+import { frameAt, lanesRun } from '../../../web/src/labs/flow/lanes/model.ts';
 import { words } from '../../../web/src/labs/flow/lanes/words.en.ts';
 import { coreModule } from '../core-module.ts';
 
@@ -21,7 +22,7 @@ const drawnCounts = (picture: TemplateResult): Record<string, number> =>
     [...markup(picture).matchAll(/data-count=([\w-]+)>([^<]*)/g)].map(([, name, text]) => [name, Number(text?.replaceAll(',', ''))]),
   );
 
-function coreCounts(frame: Frame): Record<string, number | null> {
+function coreCounts(frame: Snapshot): Record<string, number | null> {
   const counts: Record<string, number | null> = {
     ...frame.census,
     reordered: frame.reordered,
@@ -37,7 +38,7 @@ function coreCounts(frame: Frame): Record<string, number | null> {
 }
 
 /** A count that differs from the core's, or messages of the census that the picture leaves out. */
-function mismatches(frame: Frame, drawn: Record<string, number>): string[] {
+function mismatches(frame: Snapshot, drawn: Record<string, number>): string[] {
   const core = coreCounts(frame);
   const wrong = [...Object.keys(drawn), 'done', 'delayed', 'dead', 'expired', 'lost'].filter((name) => (drawn[name] ?? 0) !== core[name]);
   // Only a short backlog may have no label.
@@ -51,7 +52,7 @@ for (const { decision, times } of [poisonTopic, hotPartitionTopic, consumerLagTo
     test(`every frame of ${decision.id} (${name}) draws the core's counts`, async () => {
       const lab = new (await coreModule('flow')).FlowLab();
       lab.open(link);
-      const frames: Frame[] = lab.snapshots(Uint32Array.from(times));
+      const frames: Snapshot[] = lab.snapshots(Uint32Array.from(times));
       lab.free();
       const run = lanesRun(frames, { isAboutOrder: decision === hotPartitionTopic.decision });
       expect(frames.map(({ at }) => at)).toEqual(times);
