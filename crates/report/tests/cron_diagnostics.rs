@@ -20,7 +20,10 @@ fn codes_and_sentences_match() {
     let source = source(Path::new("../crontab/src"));
     let messages: Value = serde_json::from_str(include_str!("../messages/cron-diagnostics.en.json")).unwrap();
     for (group, prefix) in [
-        ("code", r"Diagnostic::(?:error|warning|note)\(|(?:FieldError|Finding)Code::\w+ => "),
+        (
+            "code",
+            r"Diagnostic::(?:error\(|warning\(|note\(|new\(severity, )|(?:FieldError|Finding)Code::\w+ => ",
+        ),
         ("field", r"Field::\w+ => "),
         ("fix", r"MendCode::\w+ => "),
     ] {
