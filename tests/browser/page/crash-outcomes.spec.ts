@@ -11,7 +11,7 @@ import { deliveryTexts } from '../words.ts';
 
 async function offeredRuns() {
   const { DeliveryLab } = await coreModule('delivery');
-  return allRuns(DeliveryLab.traced());
+  return allRuns(new DeliveryLab());
 }
 
 const EARLY = '✓ ฿100 Nothing was paid or acked yet, so the redelivery pays once.';

@@ -25,7 +25,7 @@ test('each fix of the refund pays what its sentence says', async ({ page, opened
 });
 
 test('every crash point of every design has the mark and the sentence of its run', async () => {
-  const runs = allRuns((await coreModule('delivery')).DeliveryLab.traced());
+  const runs = allRuns(new (await coreModule('delivery')).DeliveryLab());
   const { early, late, deduplicated, twice, lost } = words.points;
   const once = (sentence: string) => `good ฿100 ${sentence}`;
   const shown = (['plain', 'transaction', 'marked', 'keyed'] as const).map((variant) =>

@@ -128,7 +128,7 @@ for (const [language, window] of [
       await visit(page, 'delivery.html');
       for (const strategy of [...DeliveryLab.strategies(false), ...DeliveryLab.strategies(true)]) {
         for (const { runs } of DeliveryLab.cells(strategy)) {
-          const { link, trace = [] } = runs[0] ? DeliveryLab.traced().play(runs[0].link) : { link: '' };
+          const { link, trace = [] } = runs[0] ? new DeliveryLab().play(runs[0].link) : { link: '' };
           // A run is worth its time if it has a step with a new result.
           const kinds = trace.map(({ step, answer, result, transaction, key }: Record<string, unknown>) =>
             JSON.stringify([DeliveryLab.strategies(true).includes(strategy), step, answer, result, transaction, key === null]),
