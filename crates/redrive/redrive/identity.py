@@ -72,12 +72,15 @@ class Identity:
         if twins and not (entry.idempotent_consumer and twins[-1].event == "deleted"):
             raise RefusalError("duplicate")
         if message and own and not self.came_back(message, own[-1]):
-            raise RefusalError("duplicate")
+            # The ledger has no attributes, which can be all that tells a refund from its capture.
+            raise RefusalError("duplicate", wording="duplicate" if self.parent(message) else "possible_copy")
         if (entry.one_per_payload or entry.hold_copies) and not (own or parent):
             self.check_payload(entry, destination)
         redrives = max((it.redrive for it in (*own, parent) if it), default=0)
         if redrives > entry.redrives:
-            raise RefusalError("stale_plan" if message else "duplicate", redrives=redrives)
+            if message:
+                raise RefusalError("stale_plan", redrives=redrives)
+            raise RefusalError("duplicate", wording="possible_copy")
 
     def was_sent_with_other_body(self, entry: Entry) -> bool:
         attempts = self.ledger.by_operation[entry.operation_id] if entry.operation_id else []

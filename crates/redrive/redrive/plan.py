@@ -37,7 +37,7 @@ class Entry:
     cause: str | None
     # Whether it is held only because a question is open.
     is_unanswered: bool
-    # Whether only a term holds it as a copy, so that it may be a separate operation.
+    # Whether triage holds it as a copy although it may be a separate operation.
     may_be_copy: bool
 
     @property

@@ -24,7 +24,10 @@ impl Incident<'_> {
             sets.retain(|set| set.rows.len() > 1 || !has_same_body(&rows[set.rows[0]]));
         }
         let different = if sets.is_empty() { Vec::new() } else { self.ask_sets(&sets, triage)? };
-        self.state_answers(&different, triage).map_err(|error| self.invalid(&error))
+        // A set that got no question here was answered by its group.
+        let sends_a_set = !different.is_empty() || sets.len() < triage.analysis.equal_payloads().len();
+        self.state_answers(&different, triage).map_err(|error| self.invalid(&error))?;
+        self.state_hold_copies(sends_a_set, triage).map_err(|error| self.invalid(&error))
     }
 
     /// Returns the sets that are different operations.
@@ -86,8 +89,17 @@ impl Incident<'_> {
             let names: BTreeSet<_> = messages.filter_map(|it| Some(Likeness::of(&it)?.name(&it))).collect();
             triage.state(None, NOT_COPIES, Some(&Vec::from_iter(names).join(",")))?;
         }
-        let term = if progress.holds_similar { HOLD_COPIES } else { ONE_PER_PAYLOAD };
-        if progress.holds_copies { triage.state(None, term, Some("yes")) } else { Ok(()) }
+        if progress.holds_copies && !progress.holds_similar {
+            triage.state(None, ONE_PER_PAYLOAD, Some("yes"))?;
+        }
+        Ok(())
+    }
+
+    /// Only an answer makes the term false. Without one, triage's default holds the copies that a later export has.
+    fn state_hold_copies(&self, sends_a_set: bool, triage: &mut Triage<'_>) -> Result<(), intake::Error> {
+        let value =
+            if self.folder.progress.holds_similar { Some("yes") } else { sends_a_set.then_some("no") };
+        triage.state(None, HOLD_COPIES, value)
     }
 
     /// `place` is the position of a set that is asked about alone, and the number of sets.

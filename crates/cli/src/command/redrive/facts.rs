@@ -5,7 +5,7 @@ use super::groups::lacks_operation;
 use super::terminal::{Answer, BACK, Wording};
 use super::triage::{Triage, is_settled};
 use crate::command::Error;
-use intake::{Overview, Question, Reason, Row, is_named_as_key};
+use intake::{Overview, Question, Reason, Row};
 use lifecycle::Gate;
 use report::Table;
 
@@ -39,6 +39,11 @@ impl Incident<'_> {
             };
             triage.state(None, term, value.as_deref()).map_err(|it| self.invalid(&it))?;
         }
+        // In a folder before version 8, an answer about side effects may cover outcomes that were not shown.
+        if self.folder.state.answers.contains_key(CONFIRMED) && !self.has_every_outcome(triage) {
+            self.folder.state.forget(|key| key == CONFIRMED || key.starts_with("effect:"));
+        }
+        self.state_outcomes(triage)?;
         loop {
             if !triage.options.joins.is_empty() {
                 triage.regroup().map_err(|it| self.invalid(&it))?;
@@ -47,25 +52,36 @@ impl Incident<'_> {
             if self.folder.state.answers.contains_key(CONFIRMED) {
                 return self.say("answered", &[("answer", &Answer::Yes.id())]);
             }
-            let term = loop {
-                let line = self.read(&self.text("facts.hint", &[]))?;
-                if Answer::parse(&line) == Some(Answer::Yes) {
-                    // A later release may propose other values.
-                    let terms = &triage.options.terms;
-                    let values =
-                        FACTS.map(|(term, _)| (term.into(), terms.get(term).unwrap_or_default().into()));
-                    self.folder.state.answers.extend(values);
-                    self.folder.progress.operation = terms.get("operation").map(str::to_owned);
-                    return self.remember(CONFIRMED, Answer::Yes.id());
-                }
-                if let Some((term, _)) =
-                    line.parse::<usize>().ok().and_then(|it| FACTS.get(it.checked_sub(1)?))
-                {
-                    break term;
-                }
-            };
-            self.edit_fact(triage, term, &overview)?;
+            let joins = triage.joins();
+            match self.read_line_number(FACTS.len() + joins.len())? {
+                Some(index) if index < FACTS.len() => self.edit_fact(triage, FACTS[index].0)?,
+                Some(index) => self.edit_outcome(triage, &joins[index - FACTS.len()])?,
+                None => return self.confirm_facts(triage),
+            }
         }
+    }
+
+    /// The index of the line to change, among `count`; `None` if the operator confirms them all.
+    fn read_line_number(&self, count: usize) -> Result<Option<usize>, Error> {
+        loop {
+            let line = self.read(&self.text("facts.hint", &[]))?;
+            if Answer::parse(&line) == Some(Answer::Yes) {
+                return Ok(None);
+            }
+            if let Some(number) = line.parse::<usize>().ok().filter(|it| (1..=count).contains(it)) {
+                return Ok(Some(number - 1));
+            }
+        }
+    }
+
+    /// Saves every value, because a later release may propose others.
+    fn confirm_facts(&mut self, triage: &mut Triage<'_>) -> Result<(), Error> {
+        self.keep_outcomes(triage)?;
+        let terms = &triage.options.terms;
+        let values = FACTS.map(|(term, _)| (term.into(), terms.get(term).unwrap_or_default().into()));
+        self.folder.state.answers.extend(values);
+        self.folder.progress.operation = triage.operation();
+        self.remember(CONFIRMED, Answer::Yes.id())
     }
 
     fn show_facts(&self, triage: &Triage<'_>) -> Result<(), Error> {
@@ -95,13 +111,16 @@ impl Incident<'_> {
             };
             table.row([format!("  {number}"), self.text(&format!("terms.{term}.label"), &[]), value]);
         }
-        let table = table.to_string();
-        let (operation_line, other_lines) = table.trim_end().split_once('\n').unwrap_or_default();
-        self.print(operation_line)?;
-        if triage.options.terms.get("operation").is_some_and(|path| !is_named_as_key(path)) {
-            self.say("facts.not_a_key", &[])?;
+        for (number, join) in (FACTS.len() + 1..).zip(triage.joins()) {
+            let [label, value] = self.outcome_line(&join);
+            table.row([format!("  {number}"), label, value]);
         }
-        self.print(other_lines)?;
+        self.print(table.to_string().trim_end())?;
+        if let Some(path) =
+            triage.operation().filter(|it| self.folder.progress.stable_operation.as_ref() == Some(it))
+        {
+            self.say("stable_id.earlier", &[("path", &options.display(&path))])?;
+        }
         self.suggest_operation(triage)?;
         // A missing operation ID gets a question of its own.
         let held = rows
@@ -120,7 +139,7 @@ impl Incident<'_> {
         for notice in analysis.notices().iter().filter(|it| it.code == "failure_attribute") {
             self.say("facts.failure_id", &[("path", &options.display(&notice.subject))])?;
         }
-        let joins = triage.options.joins.iter().zip(analysis.overview().joins);
+        let joins = triage.options.joins.iter().zip(triage.joins());
         for (join, _) in joins.filter(|(_, summary)| summary.matched_rows == 0) {
             let paths = self.list_paths(&join.matching_paths(analysis));
             if !paths.is_empty() {
@@ -131,25 +150,20 @@ impl Incident<'_> {
         Ok(())
     }
 
-    fn list_paths(&self, paths: &[impl AsRef<str>]) -> String {
+    pub(super) fn list_paths(&self, paths: &[impl AsRef<str>]) -> String {
         let shown = paths.iter().take(MAX_PATHS).map(|it| self.context.options.display(it.as_ref()));
         shown.collect::<Vec<_>>().join(", ")
     }
 
-    fn edit_fact(&mut self, triage: &mut Triage<'_>, term: &str, overview: &Overview) -> Result<(), Error> {
-        let joins = triage.options.joins.iter().filter(|_| term == "operation");
-        let joined: Vec<_> = joins.flat_map(|it| it.matching_paths(&triage.analysis)).collect();
-        let known = overview.operation_paths.iter().map(|(path, _)| path).filter(|_| term == "operation");
-        let in_body = overview.paths.iter().filter(|path| path.starts_with("body"));
-        let mut paths: Vec<_> = Vec::new();
-        for path in joined.iter().chain(known).chain(in_body) {
-            if !paths.contains(&path.as_str()) {
-                paths.push(path);
-            }
-        }
-        let paths = self.list_paths(&paths);
+    fn edit_fact(&mut self, triage: &mut Triage<'_>, term: &str) -> Result<(), Error> {
+        let (is_operation, operation) = (term == "operation", triage.operation());
+        let paths = self.list_paths(&triage.field_candidates(is_operation));
         self.print_question(&self.text(&format!("terms.{term}.question"), &[("paths", &paths)]))?;
         let value = self.read_term(triage, None, term)?;
+        if is_operation {
+            self.folder.progress.stable_operation = None;
+            self.folder.progress.replaced_operations.extend(operation);
+        }
         // Going back returns to the whole table, so this is not an answer of its own.
         self.folder.state.answers.insert(term.to_owned(), value.unwrap_or_default());
         self.folder.save()

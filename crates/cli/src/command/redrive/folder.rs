@@ -2,6 +2,7 @@
 
 use super::round::EXPORT_NAME;
 use super::step::Step;
+use super::terminal::Answer;
 use crate::command::{Context, Error};
 use report::triage::plan::{PLAN_NAME, SCRIPT_NAME};
 use serde::{Deserialize, Serialize};
@@ -13,10 +14,16 @@ const STATE_NAME: &str = "answers.json";
 /// Version 1 kept canaries with their round, and resumed any plan that was not sent whole. Version 2 had no splits by kind.
 /// Version 3 did not record which returns were reported. Version 4 had no answer about equal payloads,
 /// and version 5 had one only for all sets of identical payloads. Version 6 did not record whether an export was whole.
-const STATE_VERSION: u32 = 7;
+/// Version 7 had no outcome columns, and no answer about an operation ID that is not a key.
+const STATE_VERSION: u32 = 8;
 
 /// How many characters of the queue's name a folder's name has.
 const MAX_NAME: usize = 60;
+
+/// The key of the answer to whether one operation can be published twice with two values at this path.
+pub(super) fn published_twice_key(path: &str) -> String {
+    format!("published-twice:{path}")
+}
 
 /// Messages whose source queue is in doubt, and that one answer can cover.
 #[derive(Clone, Serialize, Deserialize)]
@@ -92,6 +99,12 @@ impl Round {
         !self.answers.is_empty()
     }
 
+    /// Drops the answers with these keys, so that their questions are asked again.
+    pub(super) fn forget(&mut self, is_dropped: impl Fn(&String) -> bool) {
+        self.answers.retain(|key, _| !is_dropped(key));
+        self.order.retain(|key| !is_dropped(key));
+    }
+
     /// Whether these `--by` and `--join` flags are not the ones that the answers were given with.
     pub(super) fn is_regrouped_by(&self, flags: &[String]) -> bool {
         // The key of a version 1 group names each path and evidence file that defines it.
@@ -135,6 +148,14 @@ pub(super) struct Progress {
     pub(super) missed: Option<usize>,
     /// The confirmed field that identifies an operation.
     pub(super) operation: Option<String>,
+    /// The field that, as stated in an earlier round, has one value in every publish of an operation.
+    pub(super) stable_operation: Option<String>,
+    /// The fields that the operator has replaced as the operation ID. An evidence file may still list messages by one.
+    #[serde(default)]
+    pub(super) replaced_operations: BTreeSet<String>,
+    /// The path of each evidence file's outcome, by the file's name without its extension.
+    #[serde(default)]
+    pub(super) outcome_columns: BTreeMap<String, String>,
     /// Whether the latest answers about copies hold any. They also cover those that an export did not show.
     #[serde(default)]
     pub(super) holds_copies: bool,
@@ -291,6 +312,12 @@ impl<'a> Folder<'a> {
     }
 
     pub(super) fn start_round(&mut self) -> Result<(), Error> {
+        // Until its round is over, the operator can take this answer back.
+        if let Some(path) = &self.progress.operation
+            && self.state.answers.get(&published_twice_key(path)).is_some_and(|it| it == Answer::No.id())
+        {
+            self.progress.stable_operation = Some(path.clone());
+        }
         self.progress.round += 1;
         self.state = Round::default();
         self.save()

@@ -2,6 +2,7 @@
 
 use super::Incident;
 use super::facts::lacks_creation;
+use super::lost_rows::LostRows;
 use super::part::Part;
 use super::terminal::{Answer, BACK, REPLAY, Wording};
 use super::triage::{Triage, is_settled};
@@ -111,6 +112,12 @@ impl Incident<'_> {
             self.show_part(triage, part, place)?;
             return self.say("no_selector", &[]);
         };
+        let is_in_part = |lost: &&LostRows| part.members.iter().any(|at| lost.members.contains(at));
+        if let Some(LostRows { file, path, .. }) = triage.lost_rows.iter().find(is_in_part) {
+            self.show_part(triage, part, place)?;
+            let [file, path] = [file, path].map(|it| self.context.options.display(it));
+            return self.say("lost_rows", &[("file", &file), ("path", &path)]);
+        }
         let (mut differences, mut keys) = (None, Vec::new());
         for GroupQuestion { term, applies, values, wording } in QUESTIONS {
             let row = |at: &usize| &triage.analysis.rows()[*at];
@@ -190,9 +197,7 @@ impl Incident<'_> {
                 (Some(Answer::Back), _) => return Err(Error::new(BACK, "")),
                 (Some(answer), _) => return Ok(answer),
                 (None, Some(field)) if self.split(triage, part, &field.path, true).len() > 1 => {
-                    let state = &mut self.folder.state;
-                    state.answers.retain(|key, _| !keys.contains(key));
-                    state.order.retain(|key| !keys.contains(key));
+                    self.folder.state.forget(|key| keys.contains(key));
                     self.remember(&part.split_key(triage, true), &field.path)?;
                     return Err(Error::new(REPLAY, ""));
                 }

@@ -45,7 +45,7 @@ fn joins_operations(triage: &mut Triage<'_>) -> Result<bool, intake::Error> {
     if is_joined && !triage.analysis.equal_payloads().is_empty() {
         triage.state(None, HOLD_COPIES, Some("yes"))?;
         is_joined = has_conflicts(triage);
-        triage.state(None, HOLD_COPIES, None)?;
+        triage.state(None, HOLD_COPIES, Some("no"))?;
     }
     Ok(is_joined || joins_kinds(&triage.analysis))
 }

@@ -4,6 +4,7 @@ use super::Incident;
 use super::approval::ByNumber;
 use super::folder::Group;
 use super::groups::is_ready;
+use super::lost_rows;
 use super::part::MAX_EXCERPT;
 use super::script::RESULT;
 use super::send::Resumed;
@@ -135,6 +136,18 @@ impl Incident<'_> {
         Ok(None)
     }
 
+    /// Another operation ID can change which rows and columns of the evidence files are read.
+    fn match_evidence(&mut self, triage: &mut Triage<'_>) -> Result<(), Error> {
+        if triage.options.joins.is_empty() {
+            return Ok(());
+        }
+        self.keep_outcomes(triage)?;
+        triage.regroup().map_err(|it| self.invalid(&it))?;
+        let replaced = &self.folder.progress.replaced_operations;
+        triage.lost_rows = lost_rows::find(triage, replaced).map_err(|it| self.invalid(&it))?;
+        Ok(())
+    }
+
     fn decide(&mut self, triage: &mut Triage<'_>) -> Result<Vec<Step>, Error> {
         self.print("")?;
         self.show_sample(triage, 0, MAX_EXCERPT)?;
@@ -147,6 +160,8 @@ impl Incident<'_> {
             )))?;
         }
         self.ask_facts(triage)?;
+        self.ask_stable_id(triage)?;
+        self.match_evidence(triage)?;
         self.ask_copies(triage)?;
 
         let (parts, mut destinations, mut groups) = (self.parts(triage), ByNumber::new(), Vec::new());

@@ -31,6 +31,8 @@ pub(super) enum Wording {
     HoldIfYes,
     /// Like `HoldIfYes`, but some of the messages share an ID, so No leaves them held as a conflict.
     HoldIfYesWithConflict,
+    /// Only No keeps the operation ID.
+    ReplaceIfYes,
 }
 
 impl Wording {
@@ -42,6 +44,7 @@ impl Wording {
             }
             (Wording::HoldIfYes | Wording::HoldIfYesWithConflict, _) => "hold_if_yes.",
             (Wording::SendIfYes, _) => "send_if_yes.",
+            (Wording::ReplaceIfYes, _) => "replace_if_yes.",
         };
         format!("choices.{group}{}", answer.id())
     }

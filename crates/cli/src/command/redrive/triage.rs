@@ -1,18 +1,24 @@
 //! One export under triage, decided again after each answer.
 
+use super::lost_rows::LostRows;
 use super::terminal::wrap;
 use super::{COMMAND, Incident};
 use crate::command::Error;
 use crate::command::context::Source;
 use crate::command::triage::{diagnostic, read_evidence};
-use intake::{Analysis, Ledger, Options, Phrasing, Question, Reason, Row, Selector, Standing};
+use intake::{
+    Analysis, HOLD_COPIES, JoinSummary, Ledger, Options, Overview, Phrasing, Question, Reason, Row, Selector,
+    Standing,
+};
 use lifecycle::Gate;
 use report::triage::sentence;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) struct Triage<'a> {
     pub(super) analysis: Analysis<'a>,
     pub(super) options: Options,
+    /// The messages that no answer may release, because their evidence is no longer matched.
+    pub(super) lost_rows: Vec<LostRows>,
     /// The paths that split the groups further.
     by: Vec<String>,
 }
@@ -28,11 +34,13 @@ impl<'a> Triage<'a> {
         options.now = Some(context.host.now());
         // The author is asked last.
         options.draft = true;
+        // Possible copies are not held before their question, which must show what each answer would send.
+        options.terms.set(HOLD_COPIES, "no").map_err(invalid)?;
         options.masks_errors =
             !incident.arguments.all("by").flat_map(|it| it.split(',')).any(|it| it == "error");
         let analysis = intake::analyze(&[export.input()], &options).map_err(invalid)?;
-        let mut triage =
-            Triage { analysis, options, by: incident.arguments.all("by").map(str::to_owned).collect() };
+        let by = incident.arguments.all("by").map(str::to_owned).collect();
+        let mut triage = Triage { analysis, options, lost_rows: Vec::new(), by };
         // Each queue has its own consumer, and so its own fix.
         triage.by.extend((triage.analysis.overview().queues.len() > 1).then(|| "queue".to_owned()));
         triage.regroup().map_err(invalid)?;
@@ -47,10 +55,36 @@ impl<'a> Triage<'a> {
         if self.options.terms.get("by").is_some() {
             self.state(None, "by", None)?;
         }
-        let own = self.analysis.overview().by;
+        // An outcome column splits the groups in any case. In `by`, each of its values would get a question.
+        let Overview { by: mut own, joins, .. } = self.analysis.overview();
+        own.retain(|path| joins.iter().all(|join| join.outcome_path != *path));
         let paths: Vec<_> =
             own.iter().chain(self.by.iter().filter(|it| !own.contains(it))).cloned().collect();
         self.state(None, "by", Some(&paths.join(",")))
+    }
+
+    /// The path of the operation ID.
+    pub(super) fn operation(&self) -> Option<String> {
+        self.options.terms.get("operation").map(str::to_owned)
+    }
+
+    /// How each evidence file is read.
+    pub(super) fn joins(&self) -> Vec<JoinSummary> {
+        if self.options.joins.is_empty() { Vec::new() } else { self.analysis.overview().joins }
+    }
+
+    /// The body's fields. For an operation ID, the fields that an evidence file has and those that triage offers come first.
+    pub(super) fn field_candidates(&self, is_for_operation: bool) -> Vec<String> {
+        let overview = self.analysis.overview();
+        let mut paths = Vec::new();
+        if is_for_operation {
+            paths.extend(self.options.joins.iter().flat_map(|it| it.matching_paths(&self.analysis)));
+            paths.extend(overview.operation_paths.into_iter().map(|(path, _)| path));
+        }
+        paths.extend(overview.paths.into_iter().filter(|path| path.starts_with("body")));
+        let mut seen = BTreeSet::new();
+        paths.retain(|path| seen.insert(path.clone()));
+        paths
     }
 
     /// Sets or clears a term, for all messages or those of a selector. An invalid value changes nothing.
@@ -77,9 +111,10 @@ pub(super) fn is_settled(row: &Row) -> bool {
     row.inquiry().standing == Standing::Hold
 }
 
-/// The side effect and the fix are asked only once nothing else is open, so any other open question is the reason.
+/// The side effect and the fix are asked only once nothing else is open, and in that order. The first open question is the reason.
 fn hold_reason(row: &Row) -> Option<Reason> {
-    let earlier = row.inquiry().open.into_iter().find_map(|question| match question {
+    let open = row.inquiry().open;
+    let earlier = open.iter().find_map(|question| match question {
         Question::Effect | Question::Unmatched | Question::Fix | Question::Approval => None,
         Question::Dead => row.reason(Gate::Quarantined),
         // The schema shares its gate with the fix.
@@ -89,7 +124,8 @@ fn hold_reason(row: &Row) -> Option<Reason> {
         Question::Encoding | Question::Original => row.reason(Gate::Body),
         Question::Redrives | Question::RedriveBudget => row.reason(Gate::RedriveBudget),
     });
-    earlier.or_else(|| Some(row.deciding()?.1))
+    let effect = row.reason(Gate::KnownEffect).filter(|_| open.contains(&Question::Effect));
+    earlier.or(effect).or_else(|| Some(row.deciding()?.1))
 }
 
 impl Incident<'_> {
