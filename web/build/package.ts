@@ -15,7 +15,7 @@ import { writeDocs } from './package-docs.ts';
 /** Completes `folder`, into which the scripts were built. */
 export function writePackage(root: string, folder: string): void {
   writeFileSync(`${folder}/package.json`, manifest(root));
-  for (const file of ['LICENSE-MIT', 'LICENSE-APACHE']) cpSync(`${root}/${file}`, `${folder}/${file}`);
+  for (const file of ['LICENSE-MIT', 'LICENSE-APACHE', 'LICENSE-WHATWG']) cpSync(`${root}/${file}`, `${folder}/${file}`);
   writeDocs(root, folder);
   writeDeclarations(root, folder);
 }

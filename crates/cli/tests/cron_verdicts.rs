@@ -31,6 +31,21 @@ fn a_failing_run_ends_with_what_failed() {
 }
 
 #[test]
+fn a_schedule_in_utf16_without_a_byte_order_mark_is_an_error() {
+    let utf16 = |text: &str| text.chars().flat_map(|it| [it, '\0']).collect::<String>();
+    let job = "0 2 * * * backup\n";
+    let cron_job = "kind: CronJob\nmetadata:\n  name: a\nspec:\n  schedule: '0 2 * * *'\n";
+    for (name, text) in [("b.cron", job), ("jobs.txt", job), ("job.yaml", cron_job)] {
+        let directory = project(&[("a.cron", job), (name, &utf16(text))]);
+        for line in [".", name] {
+            assert!(assert_prints(&directory, line, 2, "Save it as UTF-8").contains(name));
+        }
+    }
+    let unrelated = project(&[("a.cron", job), ("notes.txt", &utf16("Nothing runs here.\n"))]);
+    assert_ends(&unrelated, ".", 0, "The check passed.");
+}
+
+#[test]
 fn any_other_run_ends_as_passed_or_incomplete() {
     assert_ends(&case("no-verdict-line"), "k.yaml", 0, "The check passed. No issues found.");
     assert_ends(&case("no-verdict-line"), "k.yaml l.yaml --spread", 0, "The check passed.");

@@ -12,6 +12,8 @@ pub enum Refusal {
     TooLong,
     /// An input has more than 2,000 lines.
     TooManyLines,
+    /// An input is UTF-16 without a byte order mark.
+    Utf16WithoutBom,
     /// Every input is blank.
     Empty,
     /// The selected scheduler is not supported.
@@ -45,6 +47,7 @@ impl Refusal {
     pub const ALL: &[Refusal] = &[
         Refusal::TooLong,
         Refusal::TooManyLines,
+        Refusal::Utf16WithoutBom,
         Refusal::Empty,
         Refusal::UnknownSystem,
         Refusal::UnknownZone,
@@ -65,6 +68,7 @@ impl Refusal {
         match self {
             Refusal::TooLong => "too_long",
             Refusal::TooManyLines => "too_many_lines",
+            Refusal::Utf16WithoutBom => "utf16_without_bom",
             Refusal::Empty => "empty",
             Refusal::UnknownSystem => "unknown_system",
             Refusal::UnknownZone => "unknown_zone",

@@ -80,7 +80,8 @@ impl Crontab {
     ///
     /// # Errors
     ///
-    /// [`Refusal::TooLong`] and [`Refusal::TooManyLines`]. An invalid line is not an error: see [`Crontab::diagnostics`].
+    /// [`Refusal::TooLong`], [`Refusal::TooManyLines`] and [`Refusal::Utf16WithoutBom`]. An invalid line is not an error: see
+    /// [`Crontab::diagnostics`].
     pub fn read(bytes: &[u8], has_user: bool) -> Result<Self, Refusal> {
         let options = ReadOptions { has_user, ..ReadOptions::default() };
         let crontab = Crontab::parse(bytes, &options)?;
@@ -102,6 +103,9 @@ impl Crontab {
     pub(crate) fn parse(bytes: &[u8], options: &ReadOptions) -> Result<Self, Refusal> {
         if bytes.len() > MAX_BYTES {
             return Err(Refusal::TooLong);
+        }
+        if scanner::decode(bytes).is_utf16_without_bom() {
+            return Err(Refusal::Utf16WithoutBom);
         }
         let mut saved = Decoded::of(bytes);
         let text = saved.text();

@@ -8,9 +8,10 @@
  */
 export async function loadFunctions(filename, bodyHash) {
   const bytes = (await import('node:fs')).readFileSync(filename);
-  const encoding = bytes[0] === 0xff || bytes[1] === 0 ? 'utf-16le' : bytes[0] === 0xfe || bytes[0] === 0 ? 'utf-16be' : 'utf-8';
+  const text = new TextDecoder({ fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)] ?? 'utf-8').decode(bytes);
+  if (text.slice(0, 2).includes('\0')) throw new Error(`${filename} is UTF-16 without a byte order mark. Save it as UTF-8.`);
   Object.assign(globalThis, { bodyHash });
-  return (await compileModule(filename, new TextDecoder(encoding).decode(bytes)))();
+  return (await compileModule(filename, text))();
 }
 
 /**

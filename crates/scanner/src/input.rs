@@ -1,5 +1,6 @@
 //! A tool's input, and the decoder that turns its bytes into text.
 
+use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE};
 use std::borrow::Cow;
 use std::ops::Range;
 
@@ -20,10 +21,10 @@ impl<'a> Input<'a> {
     }
 }
 
-/// A character encoding that [`decode`] detects.
+/// A character encoding that [`decode`] reads.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Encoding {
-    /// UTF-8, and the fallback for everything else.
+    /// UTF-8, the encoding of any input without a byte order mark.
     Utf8,
     /// UTF-16 little-endian, as Windows PowerShell writes it.
     Utf16Le,
@@ -36,7 +37,7 @@ pub enum Encoding {
 pub struct Decoded<'a> {
     /// The text without its byte order mark. Line ends are unchanged, and valid UTF-8 is not copied.
     pub text: Cow<'a, str>,
-    /// The detected encoding.
+    /// The encoding that was read.
     pub encoding: Encoding,
     /// Whether the input began with a byte order mark.
     pub has_bom: bool,
@@ -44,56 +45,31 @@ pub struct Decoded<'a> {
     pub invalid_at: Option<usize>,
 }
 
-/// Decodes UTF-8 or UTF-16, with or without a byte order mark.
+/// Decodes the encoding that a byte order mark names, and otherwise UTF-8.
 pub fn decode(bytes: &[u8]) -> Decoded<'_> {
-    let (encoding, bom) = match bytes {
-        [0xef, 0xbb, 0xbf, ..] => (Encoding::Utf8, 3),
-        [0xff, 0xfe, ..] => (Encoding::Utf16Le, 2),
-        [0xfe, 0xff, ..] => (Encoding::Utf16Be, 2),
-        _ => (sniff(bytes), 0),
-    };
-    let bytes = &bytes[bom..];
-    let (text, invalid_at) = match encoding {
-        Encoding::Utf8 => match str::from_utf8(bytes) {
-            Ok(text) => (text.into(), None),
-            Err(error) => (String::from_utf8_lossy(bytes), Some(error.valid_up_to())),
-        },
-        Encoding::Utf16Le => utf16(bytes, u16::from_le_bytes),
-        Encoding::Utf16Be => utf16(bytes, u16::from_be_bytes),
-    };
-    Decoded { text, encoding, has_bom: bom > 0, invalid_at: invalid_at.map(|at| bom + at) }
-}
-
-/// Detects UTF-16 without a byte order mark. Every supported format starts with ASCII, whose high byte is zero in UTF-16.
-/// It takes at least six zero bytes, as many as `@daily` has in UTF-16; fewer are treated as stray bytes in UTF-8.
-fn sniff(bytes: &[u8]) -> Encoding {
-    let (pairs, _) = bytes[..bytes.len().min(4096)].as_chunks::<2>();
-    let zeros = |side: usize| pairs.iter().filter(|pair| pair[side] == 0).count();
-    let is_high =
-        |side: usize| pairs[0][side] == 0 && zeros(side) > (8 * zeros(1 - side)).max(pairs.len() / 8).max(5);
-    match pairs {
-        [_, _, ..] if is_high(1) => Encoding::Utf16Le,
-        [_, _, ..] if is_high(0) => Encoding::Utf16Be,
+    let (text, encoding, has_errors) = UTF_8.decode(bytes);
+    let encoding = match encoding {
+        it if it == UTF_16LE => Encoding::Utf16Le,
+        it if it == UTF_16BE => Encoding::Utf16Be,
         _ => Encoding::Utf8,
-    }
-}
-
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> (Cow<'static, str>, Option<usize>) {
-    let (pairs, odd_byte) = bytes.as_chunks::<2>();
-    let characters = char::decode_utf16(pairs.iter().copied().map(unit)).map(Result::ok);
-    let (mut text, mut offset, mut invalid_at) = (String::with_capacity(pairs.len()), 0, None);
-    for character in characters.chain(odd_byte.iter().map(|_| None)) {
-        if character.is_none() {
-            invalid_at.get_or_insert(offset);
-        }
-        let character = character.unwrap_or(char::REPLACEMENT_CHARACTER);
-        offset += 2 * character.len_utf16();
-        text.push(character);
-    }
-    (text.into(), invalid_at)
+    };
+    let invalid_at = has_errors.then(|| match encoding {
+        Encoding::Utf8 => encoding_rs::Encoding::utf8_valid_up_to(bytes),
+        _ => 2 + 2 * text.encode_utf16().take_while(|unit| *unit != 0xfffd).count(),
+    });
+    Decoded { text, encoding, has_bom: encoding_rs::Encoding::for_bom(bytes).is_some(), invalid_at }
 }
 
 impl Decoded<'_> {
+    /// Whether to refuse the input as UTF-16 without a byte order mark, rather than skip it as a binary file.
+    ///
+    /// Read as UTF-8, such text has a NUL beside each ASCII character, but never the runs of NULs that binary files have.
+    pub fn is_utf16_without_bom(&self) -> bool {
+        self.text.contains('\0')
+            && !self.text.contains("\0\0\0")
+            && self.text.as_bytes().windows(5).any(|it| matches!(it, [0, 1..=255, 0, 1..=255, 0]))
+    }
+
     /// Encodes `text` as the input was encoded. Returns `None` if the input had invalid bytes, which would be lost.
     pub fn encode(&self, text: &str) -> Option<Vec<u8>> {
         let text = [if self.has_bom { "\u{feff}" } else { "" }, text].concat();
@@ -185,24 +161,29 @@ fn code_in(line: &str, fence: &str, is_inside: &mut bool) -> Range<usize> {
 mod tests {
     use super::{blank_fences, decode};
 
+    fn utf16(text: &str) -> [Vec<u8>; 2] {
+        [u16::to_le_bytes, u16::to_be_bytes].map(|unit| text.encode_utf16().flat_map(unit).collect())
+    }
+
     #[test]
-    fn stray_zero_bytes_are_not_utf16() {
-        for text in ["\0\n59", "0\0 2 * * * a\n"] {
-            assert_eq!(decode(text.as_bytes()).text, text);
+    fn utf16_without_a_bom_is_reported_and_not_decoded() {
+        for bytes in ["@daily", "งาน,a\r\n", "#งาน\n0 2 * * * a"].into_iter().flat_map(utf16) {
+            let decoded = decode(&bytes);
+            assert!(decoded.is_utf16_without_bom() && decoded.text.as_bytes() == bytes, "{bytes:?}");
         }
-        assert_eq!(decode(b"@\0d\0a\0i\0l\0y\0").text, "@daily");
+        for text in ["@daily", "\0\n59", "0\0 2 * * * a\n", "\0asm\u{1}\0\0\0a\0b\0c\0"] {
+            assert!(!decode(text.as_bytes()).is_utf16_without_bom(), "{text:?}");
+        }
     }
 
     #[test]
     fn every_encoding_round_trips() {
         let text = "#งานรายวัน 🕑\r\n0 2 * * * backup\n";
-        for saved in [text.to_owned(), format!("\u{feff}{text}")] {
-            let wide = |unit: fn(u16) -> [u8; 2]| saved.encode_utf16().flat_map(unit).collect::<Vec<_>>();
-            for bytes in [saved.clone().into_bytes(), wide(u16::to_le_bytes), wide(u16::to_be_bytes)] {
-                let decoded = decode(&bytes);
-                assert_eq!(decoded.text, text);
-                assert_eq!(decoded.encode(text).unwrap(), bytes);
-            }
+        let marked = format!("\u{feff}{text}");
+        for bytes in utf16(&marked).into_iter().chain([text.into(), marked.into_bytes()]) {
+            let decoded = decode(&bytes);
+            assert_eq!(decoded.text, text);
+            assert_eq!(decoded.encode(text).unwrap(), bytes);
         }
     }
 

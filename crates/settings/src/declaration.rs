@@ -1,8 +1,7 @@
 //! Tells a declaration of a queue from a mention of one, in a file that no reader takes.
 
 use crate::Input;
-use crate::relevance::{FileType, names_queue_system};
-use scanner::decode;
+use crate::relevance::{FileType, names_queue_system, searchable_text};
 
 const QUEUE: &str = "AWS::SQS::Queue";
 const QUOTES: [char; 3] = ['"', '\'', '`'];
@@ -97,7 +96,7 @@ fn starts_map(rest: &str) -> bool {
 
 /// Whether keywords show that an unparsed file declares a queue, a consumer or a job. Merely mentioning one is not enough.
 pub(crate) fn declares_queue(input: &Input) -> bool {
-    let decoded = decode(input.bytes).text;
+    let decoded = searchable_text(input);
     let code =
         decoded.lines().map(str::trim_start).filter(|it| !it.starts_with('#') && !it.starts_with("//"));
     let code = code.collect::<Vec<_>>().join("\n");

@@ -45,6 +45,8 @@ pub enum ErrorKind {
     TooLarge,
     /// The input is binary.
     NotText,
+    /// The input is UTF-16 without a byte order mark.
+    Utf16WithoutBom,
     /// Nesting or alias expansion exceeds the limit.
     TooDeep,
     /// A JSON syntax error.
@@ -93,6 +95,7 @@ impl ErrorKind {
         Self::Empty,
         Self::TooLarge,
         Self::NotText,
+        Self::Utf16WithoutBom,
         Self::TooDeep,
         Self::InvalidJson,
         Self::InvalidYaml,
@@ -121,6 +124,7 @@ impl ErrorKind {
             Self::Empty => "empty",
             Self::TooLarge => "too_long",
             Self::NotText => "not_text",
+            Self::Utf16WithoutBom => "utf16_without_bom",
             Self::TooDeep => "too_deep",
             Self::InvalidJson => "broken_json",
             Self::InvalidYaml => "broken_yaml",

@@ -77,9 +77,10 @@ impl<'a> Samples<'a> {
                 matches!(error.kind, ErrorKind::CdkSource | ErrorKind::AmqpSource | ErrorKind::UnreadQueue)
                     && !(self.is_discovered(&error.file) && self.is_in_sample_directory(&error.file));
         }
-        for error in
-            analysis.errors.iter_mut().filter(|it| it.kind.is_syntax() || it.kind == ErrorKind::TooLarge)
-        {
+        let is_unparsed = |kind: ErrorKind| {
+            kind.is_syntax() || matches!(kind, ErrorKind::TooLarge | ErrorKind::Utf16WithoutBom)
+        };
+        for error in analysis.errors.iter_mut().filter(|it| is_unparsed(it.kind)) {
             error.hides_queue = self.is_discovered(&error.file)
                 && !self.is_in_sample_directory(&error.file)
                 && inputs.iter().any(|it| it.name == error.file && declares_queue(it));
@@ -169,7 +170,13 @@ pub(crate) fn errors(analysis: &mut Analysis, inputs: &[Input], sources: &Source
             }
             _ if !options.discovered.contains(&error.file) => &mut analysis.errors,
             (ErrorKind::Empty | ErrorKind::NotRecognized, _) => continue,
-            (ErrorKind::TooLarge, _) if is_queue_config(&error.file) => &mut analysis.errors,
+            (ErrorKind::TooLarge | ErrorKind::Utf16WithoutBom, _) if is_queue_config(&error.file) => {
+                &mut analysis.errors
+            }
+            // It may define a variable that a queue uses, and Terraform cannot read it either.
+            (ErrorKind::Utf16WithoutBom, _) if FileType::of(&error.file) == Some(FileType::Terraform) => {
+                &mut analysis.errors
+            }
             (_, Some(file)) if is_terraform(file) && modules_with_queues.contains(file.directory()) => {
                 &mut analysis.errors
             }

@@ -3,6 +3,7 @@
 use crate::declaration::{declares_consumer, declares_queue, has_queue_resource};
 use crate::{Input, MAX_FILE_SIZE};
 use scanner::decode;
+use std::borrow::Cow;
 
 /// What a file's name says about its syntax.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -158,7 +159,7 @@ fn generates_queue(input: &Input) -> bool {
     let has_type = |text: &str| {
         ["AWS::SQS::Queue'", "AWS::SQS::Queue\"", "aws_sqs_queue\""].iter().any(|it| text.contains(it))
     };
-    declares_queue(&Input::new(name, input.bytes)) || (is_program && has_type(&decode(input.bytes).text))
+    declares_queue(&Input::new(name, input.bytes)) || (is_program && has_type(&searchable_text(input)))
 }
 
 /// Whether a file of this name is worth reading when a directory is checked.
@@ -188,7 +189,7 @@ pub fn is_relevant(input: &Input) -> bool {
     // Any file of a Terraform module may define a variable that a queue uses.
     is_candidate(input.name)
         && (input.bytes.len() > MAX_FILE_SIZE || FileType::of(input.name) == Some(FileType::Terraform) || {
-            let text = decode(input.bytes).text;
+            let text = searchable_text(input);
             text.contains('\0')
                 || mentions_queue(input.name, &text)
                 || mentions_process(input.name, &text)
@@ -200,6 +201,12 @@ pub fn is_relevant(input: &Input) -> bool {
         })
 }
 
+/// The text to search for keywords. UTF-16 without a byte order mark is refused, but its ASCII shows whether that hides a queue.
+pub(crate) fn searchable_text<'a>(input: &Input<'a>) -> Cow<'a, str> {
+    let decoded = decode(input.bytes);
+    if decoded.is_utf16_without_bom() { decoded.text.replace('\0', "").into() } else { decoded.text }
+}
+
 fn is_handler(name: &str, text: &str) -> bool {
     matches!(FileType::of(name), Some(FileType::Python | FileType::JavaScript))
         && crate::aws::may_be_handler(text)
@@ -208,7 +215,7 @@ fn is_handler(name: &str, text: &str) -> bool {
 /// Whether a file configures a supported queue system or names its library, so that a check without it is incomplete. It may have
 /// any size.
 pub fn names_queue_system(input: &Input) -> bool {
-    let text = decode(input.bytes).text;
+    let text = searchable_text(input);
     let libraries: &[&str] = match FileType::of(input.name) {
         Some(FileType::Python) => &["celery"],
         Some(FileType::JavaScript) => &["bullmq", "'bull'", "\"bull\"", "@nestjs/bull"],

@@ -67,6 +67,9 @@ impl SourceFile {
         }
         // Invalid bytes are tolerated: comments may be in a legacy encoding, and settings are ASCII.
         let decoded = decode(input.bytes);
+        if decoded.is_utf16_without_bom() {
+            return Err(ErrorKind::Utf16WithoutBom);
+        }
         if decoded.text.contains('\0') {
             return Err(ErrorKind::NotText);
         }

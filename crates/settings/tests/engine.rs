@@ -235,7 +235,7 @@ fn a_fix_changes_no_other_byte() {
         |it| format!("\u{feff}{it}").replacen('\n', "\r\n", 3).into(),
         |it| it.replace('\n', "\r").into(),
         |it| format!("\u{feff}{it}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        |it| it.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        |it| format!("\u{feff}{it}").encode_utf16().flat_map(u16::to_be_bytes).collect(),
     ];
     for encode in encodings {
         let fixed =

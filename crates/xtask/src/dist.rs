@@ -42,7 +42,7 @@ fn finish_with_cli(release: &Path) -> Outcome {
     let staging = target().join("staging");
     let folder = empty_folder(staging.join(&name))?;
     copy(&target().join("dist/dlq-lab").with_extension(std::env::consts::EXE_EXTENSION), &folder)?;
-    for file in ["crates/cli/README.md", "LICENSE-MIT", "LICENSE-APACHE"] {
+    for file in ["crates/cli/README.md", "LICENSE-MIT", "LICENSE-APACHE", "LICENSE-WHATWG"] {
         copy(&root().join(file), &folder)?;
     }
     compress(&staging, &name, &release.join(format!("{name}.tar.gz")))?;

@@ -18,7 +18,8 @@ const python = solutionOf('ack-order', 'python');
 const utf16 = Buffer.from(`\ufeff# คืนเงิน\n${python}`.replaceAll('\n', '\r\n'), 'utf16le');
 const ENCODED = {
   'ack-order.utf-16le.py': utf16,
-  'ack-order.utf-16be.js': Buffer.from(`// คืนเงิน\n${solutionOf('ack-order')}`, 'utf16le').swap16(),
+  'ack-order.utf-16be.js': Buffer.from(`\ufeff// คืนเงิน\n${solutionOf('ack-order')}`, 'utf16le').swap16(),
+  'ack-order.no-bom.js': Buffer.from(solutionOf('ack-order'), 'utf16le'),
   'ack-order.windows-874.py': Buffer.from(`# \xa4\xd7\xb9\xe0\xa7\xd4\xb9\n${python}`, 'latin1'),
 };
 
@@ -50,7 +51,7 @@ test('the page and the CLI give each file the same verdict', async ({ page }, te
   const known = [
     ...withVerdict('passed', /export|commonjs|node-imports|utf-16|874|logs-worker/),
     ...withVerdict('failed', /set-order|lookup-catch|deadline|pid/),
-    ...withVerdict('could_not_check', /statement-name/),
+    ...withVerdict('could_not_check', /statement-name|no-bom/),
   ];
   expect(inCli).toMatchObject(Object.fromEntries(known));
 });

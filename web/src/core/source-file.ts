@@ -1,4 +1,4 @@
-// Reads a file as source code, however its editor saved it, for the code lab and the Teach page.
+// Reads a file as source code for the code lab and the Teach page.
 
 export type ReadProblem = 'unreadable' | 'empty' | 'binary' | 'archive' | 'too_large';
 
@@ -6,10 +6,10 @@ export type ReadProblem = 'unreadable' | 'empty' | 'binary' | 'archive' | 'too_l
 const MAX_FILE_BYTES = 1 << 20;
 const ARCHIVE = /\.(zip|rar|7z|tar|gz|tgz)$/i;
 
-/** Source code starts with ASCII, whose high byte is zero in UTF-16. */
+/** The encoding that a byte order mark names, and otherwise UTF-8. */
 function encodingOf([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  if (first === 0xfe && second === 0xff) return 'utf-16be';
   return 'utf-8';
 }
 
@@ -22,6 +22,7 @@ export async function readSource(file: File | undefined): Promise<{ source: stri
   if (!buffer) return { problem: 'unreadable' };
   const bytes = new Uint8Array(buffer);
   const source = new TextDecoder(encodingOf(bytes)).decode(bytes).replace(/\r\n?/g, '\n');
+  // UTF-16 without a byte order mark has NULs too.
   if (source.includes('\0')) return { problem: 'binary' };
   return source.trim() ? { source } : { problem: 'empty' };
 }

@@ -4,6 +4,7 @@ use super::{Arguments, Error, MESSAGES};
 use crate::host::{Host, Stream};
 use report::{Catalog, Language, Options, interpolate};
 use scanner::Input;
+use std::borrow::Cow;
 use std::fmt::Display;
 use std::io::{self, BufWriter, ErrorKind, Write};
 
@@ -29,6 +30,15 @@ impl Source {
     pub(super) fn input(&self) -> Input<'_> {
         Input::new(&self.name, &self.bytes)
     }
+}
+
+/// The text of a file that the CLI parses itself.
+pub(super) fn text_of<'a>(path: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, Error> {
+    let decoded = scanner::decode(bytes);
+    if decoded.is_utf16_without_bom() {
+        return Err(Error::new("utf16_without_bom", path));
+    }
+    Ok(decoded.text)
 }
 
 pub(super) struct Context<'a> {

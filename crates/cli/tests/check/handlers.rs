@@ -29,7 +29,13 @@ fn a_handler_starter_fails_with_the_same_run_in_both_languages() {
 fn a_refused_file_is_a_json_result() {
     let project = Project::new();
     project.write("a.py", PYTHON_SOLUTION).write("main.go", "");
-    for (file, code) in [("main.go", "unknown_language"), ("a.py", "unknown_task"), ("b.py", "cannot_read")] {
+    project.write("c.js", &JAVASCRIPT.chars().flat_map(|it| [it, '\0']).collect::<String>());
+    for (file, code) in [
+        ("main.go", "unknown_language"),
+        ("a.py", "unknown_task"),
+        ("b.py", "cannot_read"),
+        ("c.js", "utf16_without_bom"),
+    ] {
         let report = project.check(&[file, "--json"]).json(2);
         assert_eq!((&report["verdict"], &report["error"]["code"]), (&json!("could_not_check"), &json!(code)));
         assert!(report["error"]["message"].as_str().unwrap().contains(file));

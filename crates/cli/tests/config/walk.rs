@@ -38,6 +38,26 @@ fn links_binary_and_oversized_files_are_skipped_with_a_message() {
 }
 
 #[test]
+fn utf16_without_a_byte_order_mark_is_an_error_if_it_may_hide_a_queue() {
+    let utf16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+    let template = "Resources:\n  Orders:\n    Type: AWS::SQS::Queue\n";
+    for (name, text, status) in [
+        ("b/main.tf", NO_DLQ, 1),
+        ("variables.tf", "variable \"timeout\" {}\n", 0),
+        ("stack.yaml", template, 1),
+        ("dlq-lab.toml", "exclude = []\n", 2),
+    ] {
+        let repository = Repository::new(&[("main.tf", CLEAN)]);
+        repository.write(name, utf16(text));
+        repository.run(".").assert_prints(status, &[name, "Save it as UTF-8"]);
+        repository.run(name).assert_prints(2, &[name, "Save it as UTF-8"]);
+    }
+    let repository = Repository::new(&[("main.tf", CLEAN)]);
+    repository.write("labels.json", utf16("{\"save\": \"Save\"}"));
+    repository.run(".").assert_prints(0, &["No issues found"]);
+}
+
+#[test]
 fn a_broken_file_is_never_called_clean() {
     let repository = Repository::new(&[("a/main.tf", CLEAN), ("b/main.tf", &NO_DLQ.replace('}', ""))]);
     repository.run(".").assert_prints(1, &["b/main.tf:", "The check is incomplete"]);

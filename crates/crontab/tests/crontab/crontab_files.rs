@@ -2,7 +2,7 @@
 #![expect(clippy::disallowed_methods, reason = "the files are read from disk")]
 
 use crate::analyzed::{
-    MONDAY, analyze, analyze_with, analyze_with_user, diagnostics, invalid_fields, job, options,
+    MONDAY, analyze, analyze_with, analyze_with_user, diagnostics, invalid_fields, job, options, try_analyze,
 };
 use crontab::{Analysis, Extent, MendCode, Options, Proposal, Severity, System};
 
@@ -295,11 +295,10 @@ fn a_bom_before_a_comment_loses_every_job_on_debian() {
     let text = String::from_utf8(file("35-bom-comment.cron")).unwrap();
     for bytes in [u16::to_le_bytes, u16::to_be_bytes] {
         let wide: Vec<u8> = text.encode_utf16().flat_map(bytes).collect();
-        for wide in [&wide[..], &wide[2..]] {
-            let analysis = analyze(wide);
-            assert_eq!((analysis.jobs.len(), extents(&analysis)), (4, [Extent::Nothing; 2]));
-            assert_eq!(lines(&analysis, "wide_text"), [1]);
-        }
+        let analysis = analyze(&wide);
+        assert_eq!((analysis.jobs.len(), extents(&analysis)), (4, [Extent::Nothing; 2]));
+        assert_eq!(lines(&analysis, "wide_text"), [1]);
+        assert_eq!(try_analyze(&wide[2..], &options()).unwrap_err().code(), "utf16_without_bom");
     }
 }
 

@@ -24,6 +24,10 @@ impl<'a> Source<'a> {
             _ => Ok(scanner::decode(bytes)),
         }
         .map_err(ReadError::new)?;
+        // Only the start decides, because kcat prints raw bodies, which may be UTF-16.
+        if bytes.iter().take(2).any(|byte| *byte == 0) && decoded.is_utf16_without_bom() {
+            return Err(ReadError::new(ReadErrorCode::NotUtf16));
+        }
         if let Some(offset) = decoded.invalid_at
             && decoded.encoding != scanner::Encoding::Utf8
         {

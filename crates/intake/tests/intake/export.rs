@@ -2,7 +2,6 @@
 
 #![expect(clippy::disallowed_methods, reason = "the tests read sample files")]
 
-use crate::reading::read;
 use intake::{Export, Flaw, ReadErrorCode, System};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -83,14 +82,10 @@ fn only_a_whole_line_is_a_comment() {
 }
 
 #[test]
-fn utf16_needs_no_byte_order_mark() {
+fn utf16_without_a_byte_order_mark_is_refused() {
     for unit in [u16::to_le_bytes, u16::to_be_bytes] {
         let bytes: Vec<u8> = FIRST.encode_utf16().flat_map(unit).collect();
-        let export = Export::open(&bytes, None).unwrap();
-        assert_eq!(
-            (read(&bytes, None).records, export.text()),
-            (read(FIRST.as_bytes(), None).records, FIRST)
-        );
+        assert_eq!(Export::open(&bytes, None).err().map(|it| it.code), Some(ReadErrorCode::NotUtf16));
     }
 }
 

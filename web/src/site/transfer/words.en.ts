@@ -28,7 +28,7 @@ export const words = {
   unsaved: (count: number) =>
     `Browser storage is blocked or full, so ${counted(count, 'code')} could not be saved. Keep your link or file.`,
   noCodes: 'No codes found. A code starts with “dlq1.”; paste the whole link or list.',
-  unreadable: 'This is not a progress file. Choose the text file that you downloaded from this page.',
+  unreadable: 'This is not a progress file. Choose the text file that you downloaded from this page. If you edited it, save it as UTF-8.',
   newerLink: 'This progress link is from a newer version of DLQ Lab. Update this copy, or import the progress file.',
   failed: 'The codes could not be verified. Check your connection, then try again.',
 };

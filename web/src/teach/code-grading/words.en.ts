@@ -52,7 +52,7 @@ export const words = {
   problems: {
     unreadable: 'The browser could not read it.',
     empty: 'The file is empty.',
-    binary: 'Not a text file.',
+    binary: 'Not a text file, or UTF-16 without a byte order mark. Save the code as UTF-8.',
     archive: 'An archive. Extract it and open the folder.',
     too_large: 'The file is too large.',
     other_language: 'Not Python, JavaScript or TypeScript.',

@@ -50,7 +50,7 @@ export const words: GradingWords = {
   problems: {
     unreadable: 'เบราว์เซอร์อ่านไม่ได้',
     empty: 'ไฟล์ว่างเปล่า',
-    binary: 'ไม่ใช่ไฟล์ข้อความ',
+    binary: 'ไม่ใช่ไฟล์ข้อความ หรือเป็น UTF-16 ที่ไม่มี byte order mark ให้บันทึกโค้ดเป็น UTF-8',
     archive: 'เป็นไฟล์บีบอัด ให้แตกไฟล์แล้วเปิดโฟลเดอร์',
     too_large: 'ไฟล์ใหญ่เกินไป',
     other_language: 'ไม่ใช่ Python, JavaScript หรือ TypeScript',

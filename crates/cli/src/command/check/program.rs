@@ -1,6 +1,6 @@
 //! The command line that runs the checked code: an interpreter with an adapter, or the user's own command.
 
-use crate::command::context::MIB;
+use crate::command::context::{MIB, text_of};
 use crate::command::{Arguments, Context, Error};
 use crate::host::{Child, Host};
 use codecheck::lifecycle::{Check, ErrorCode, PYTHON_UNIT_TESTS};
@@ -102,7 +102,7 @@ impl Program {
             (&["node"], owned(&["--input-type=module", "--eval", &module, "--", path]))
         };
         file.bytes = context.read(Some(path), MAX_SOURCE_BYTES, 0)?.bytes;
-        let source = &unwrapped_source(&scanner::decode(&file.bytes).text, language);
+        let source = &unwrapped_source(&text_of(path, &file.bytes)?, language);
         let found = recognize(Some(path), source);
         // The lifecycle check explains what a file without any known function lacks.
         file.task = file.task.or(found.task).or((!found.defines_handler).then_some(STATE_MACHINE));

@@ -2,6 +2,7 @@
 
 use super::paths;
 use super::project::Project;
+use crate::command::context::text_of;
 use crate::command::{Context, Error};
 use report::{printable, write_json};
 use settings::{Analysis, Baseline};
@@ -36,7 +37,7 @@ pub(super) fn write(path: &str, analysis: &Analysis, context: &Context<'_>) -> R
 }
 
 fn parse(path: &str, bytes: &[u8]) -> Result<Baseline, Error> {
-    serde_json::from_str(&scanner::decode(bytes).text)
+    serde_json::from_str(&text_of(path, bytes)?)
         .map_err(|cause| Error::new("bad_baseline", path).with("cause", cause))
 }
 

@@ -1,7 +1,7 @@
 //! Finds and parses `dlq-lab.toml`, a project's defaults for the config checker.
 
 use super::options;
-use crate::command::context::Source;
+use crate::command::context::{Source, text_of};
 use crate::command::{Arguments, Context, Error};
 use crate::host::Host;
 use serde::Deserialize;
@@ -58,7 +58,7 @@ impl ConfigFile {
     }
 
     fn parse(source: &Source, directory: String, arguments: &mut Arguments) -> Result<Self, Error> {
-        let text = scanner::decode(&source.bytes).text;
+        let text = text_of(&source.name, &source.bytes)?;
         let locate = |error: Error, offset: usize| {
             let before = text.get(..offset).unwrap_or_default();
             let column = before.chars().rev().take_while(|it| *it != '\n').count() + 1;

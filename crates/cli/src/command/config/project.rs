@@ -150,6 +150,12 @@ impl Project {
     }
 }
 
+/// UTF-16 text has zero bytes too, so this looks at characters.
+fn is_binary(bytes: &[u8]) -> bool {
+    let decoded = scanner::decode(bytes);
+    decoded.text.contains('\0') && !decoded.is_utf16_without_bom()
+}
+
 fn load(path: &str, kind: FileKind, context: &Context<'_>) -> io::Result<Entry> {
     let is_file = || context.host.read_dir(path).is_err_and(|it| it.kind() == ErrorKind::NotADirectory);
     Ok(match kind {
@@ -165,8 +171,7 @@ fn load(path: &str, kind: FileKind, context: &Context<'_>) -> io::Result<Entry> 
             }
             Ok(bytes) if bytes.len() > size_limit(&bytes) => Entry::Skipped("skipped.large"),
             Ok(bytes) if !is_relevant(&Input::new(path, &bytes)) => Entry::Rejected,
-            // UTF-16 text has zero bytes too, so this looks at characters.
-            Ok(bytes) if scanner::decode(&bytes).text.contains('\0') => Entry::Skipped("skipped.binary"),
+            Ok(bytes) if is_binary(&bytes) => Entry::Skipped("skipped.binary"),
             Ok(bytes) => Entry::Relevant(bytes),
         },
         _ => Entry::Skipped("skipped.special"),

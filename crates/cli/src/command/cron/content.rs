@@ -127,7 +127,15 @@ fn only_quotes_crontab(file: &File, kind: Kind) -> bool {
 }
 
 fn classify(name: &str, kind: Kind, bytes: Vec<u8>, charts: &mut Charts, context: &Context<'_>) -> Content {
-    let text = scanner::decode(&bytes).text;
+    let decoded = scanner::decode(&bytes);
+    // Its ASCII shows whether the file has a schedule. If so, the analyzer refuses it and says how to save it.
+    if decoded.is_utf16_without_bom() {
+        return match classify(name, kind, decoded.text.replace('\0', "").into(), charts, context) {
+            Content::Schedule(_) => Content::Schedule(bytes),
+            other => other,
+        };
+    }
+    let text = decoded.text;
     // The CDK's construct tree only repeats the schedules of the templates beside it.
     if text.contains('\0')
         || (name.ends_with("tree.json") && text.contains("\"aws:cdk:cloudformation:type\""))

@@ -56,6 +56,8 @@ function toBytes(source: Uint8Array | string | object): Uint8Array | undefined {
 export async function loadCustomExercise(source: Uint8Array | string | object): Promise<{ exercise: CustomExercise } | ExerciseError> {
   const bytes = toBytes(source);
   if (!bytes) return refusal('not_object');
+  // UTF-16 has zero bytes, and JSON in UTF-8 has none.
+  if (bytes.includes(0)) return refusal('not_utf8');
   try {
     const { engine, named, text } = await LevelsEngine.custom(bytes);
     const story = inEachLanguage((language) => {

@@ -13,6 +13,7 @@ export const words = {
     link_newer: 'This exercise link was made by a later version of the lab. Reload the page to update.',
   },
   problems: {
+    not_utf8: (): string => 'It is not UTF-8 text. Save it as UTF-8.',
     not_json: (at: string) => `It is not valid JSON. Check the quotes and commas at line:column ${at}.`,
     too_large: (limit: string) => `It is too large. Reduce it to at most ${limit}.`,
     too_long: (limit: string) => `It is too long. Shorten it to at most ${limit} characters.`,

@@ -20,7 +20,7 @@ export const words = {
     opened: (language: string) => `The file is now your ${language} draft for this exercise.`,
     moved: () => 'This handler uses SQL, so the editor switched to the SQL exercise. Your draft of the other exercise is kept.',
     unrelated: () => 'Open one file, or one Python state machine together with its tests.',
-    unreadable: () => 'This file cannot be opened. Choose a .py, .js or .ts file that contains code, up to 1 MB.',
+    unreadable: () => 'This file cannot be opened. Choose a .py, .js or .ts file that contains code, up to 1 MB, saved as UTF-8.',
   },
   undoRestores: (language: string) => `Undo restores your previous ${language} draft.`,
   solutionWarning: 'If you view the solution before you pass, your pass is labelled that way.',
