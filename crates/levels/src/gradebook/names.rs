@@ -51,10 +51,10 @@ pub(super) fn key(name: &str) -> String {
     tidy(name).to_lowercase()
 }
 
-/// Normalizes an ID for comparison. Drops leading zeros, as spreadsheets do, and converts Thai digits to ASCII.
+/// Normalizes an ID for comparison. Drops leading zeros, as spreadsheets do, and converts Thai and full-width digits to ASCII.
 pub(super) fn id_key(id: &str) -> String {
-    let ascii =
-        |it: char| u32::from(it).checked_sub('๐'.into()).and_then(|digit| char::from_digit(digit, 10));
+    let digit = |it: char, zero: char| char::from_digit(u32::from(it).checked_sub(zero.into())?, 10);
+    let ascii = |it| digit(it, '๐').or_else(|| digit(it, '０'));
     key(id).chars().map(|it| ascii(it).unwrap_or(it)).skip_while(|it| *it == '0').collect()
 }
 

@@ -33,6 +33,14 @@ impl Record {
     fn texts(&self) -> impl Iterator<Item = &str> {
         self.cells.iter().map(|cell| cell.text.as_str())
     }
+
+    /// Whether it is a totals row or a Markdown code fence, which would otherwise become a student.
+    fn is_decoration(&self) -> bool {
+        let first = self.texts().map(str::trim).find(|text| !text.is_empty()).unwrap_or_default();
+        let label = first.trim_end_matches(':');
+        !self.has_code()
+            && (label.eq_ignore_ascii_case("total") || label == "รวม" || first.starts_with("```"))
+    }
 }
 
 pub(super) struct Sheet {
@@ -142,7 +150,8 @@ pub(super) fn read(text: &str, (delimiter, format): (u8, Format), options: &Opti
         }
     };
     let mut submissions = Vec::new();
-    for row in rows.iter().filter(|row| !header.is_some_and(|header| header.texts().eq(row.texts()))) {
+    let is_header = |row: &Record| header.is_some_and(|header| header.texts().eq(row.texts()));
+    for row in rows.iter().filter(|row| !is_header(row) && !row.is_decoration()) {
         let identity = identity(row, &roles, header.is_some() || is_chosen);
         add(row, identity, !is_certain, char::from(delimiter), &mut submissions);
     }

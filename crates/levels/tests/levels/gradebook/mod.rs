@@ -243,6 +243,7 @@ fn files_are_decoded_or_refused_with_the_cause() {
         (units().flat_map(u16::to_le_bytes).collect(), Encoding::Utf16),
         (units().flat_map(u16::to_be_bytes).collect(), Encoding::Utf16),
         ([b"\xc1\xd2\xc5\xd5,", FIRST.as_bytes()].concat(), Encoding::Windows874),
+        ([text.as_bytes(), b"\xe0\xb8"].concat(), Encoding::Utf8),
     ] {
         let book = course.replay(&bytes, &Options::default());
         assert_eq!(
@@ -252,8 +253,22 @@ fn files_are_decoded_or_refused_with_the_cause() {
     }
     let refusal = |bytes: &[u8]| Gradebook::read(bytes, &Options::default()).err();
     assert_eq!(refusal(b"Jos\xe9,code"), Some(Refusal::UnknownEncoding));
+    let without_bom: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    assert_eq!(refusal(&without_bom), Some(Refusal::UnknownEncoding));
+    assert_eq!(refusal(b"\xef\xbb\xbf\xc1\xd2\xc5\xd5,code"), Some(Refusal::UnknownEncoding));
     assert_eq!(refusal(b"PK\x03\x04"), Some(Refusal::Workbook));
     assert_eq!(refusal(&vec![b'x'; MAX_BYTES + 1]), Some(Refusal::TooLarge));
+}
+
+#[test]
+fn a_totals_row_a_fence_or_full_width_digits_add_no_student() {
+    assert_all(&[
+        ("Student ID,Name,Codes\n6501,Ann,<A>\n6502,Bob,\nTotal,,1", "6501|Ann=1, 6502|Bob=0"),
+        ("Student ID,Name,Codes\n6501,Ann,<A>\n,รวม,1", "6501|Ann=1"),
+        ("Student ID,Name,Codes\n6501,Ann,<A>\n,Total,<B>", "6501|Ann=1, Total=1"),
+        ("```csv\nStudent ID,Name,Codes\n6501,Ann,<A>\n```", "6501|Ann=1"),
+        ("Student ID,Name,Codes\n6501,Ann,<A>\n６５０１,Ann,<B>", "6501|Ann=2"),
+    ]);
 }
 
 #[test]
