@@ -174,6 +174,8 @@ export type HandlerProblem =
     statement: string;
     /** Its line in the learner's code. */
     line: number | null;
+    /** What to change. The checker adds it, and a runtime cannot. */
+    advice: SqlAdvice | null;
   }
   | {
     kind: 'sql_parameters';
@@ -181,6 +183,8 @@ export type HandlerProblem =
     statement: string;
     /** Its line in the learner's code. */
     line: number | null;
+    /** What to change, if a placeholder is inside a string. */
+    advice: SqlAdvice | null;
   };
 
 /** How far a check has got. */

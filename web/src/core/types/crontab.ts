@@ -8,7 +8,7 @@ export type Acceptance = {
   extent: Extent;
   /** The lines that this cron rejects. */
   refused: Array<number>;
-  /** Faulty lines that this cron accepts anyway: their jobs start at unintended times, or never. */
+  /** Invalid lines that this cron accepts anyway: their jobs start at unintended times, or never. */
   mistaken: Array<number>;
 };
 
@@ -72,7 +72,7 @@ export type CronDiagnostic = {
 
 /** An unusable input or option. The `report` crate has a sentence for each code. */
 export type CronError = {
-  code: string;
+  code: Refusal;
   file: string | null;
   line: number | null;
   /** The option value that was rejected. For an error in a job's settings, the value of their `job` field. */
@@ -83,8 +83,8 @@ export type CronError = {
 export type CronFile = {
   /** The input's name. */
   name: string;
-  /** One of [`SYSTEMS`](crate::SYSTEMS), or `unknown`. */
-  system: string;
+  /** The scheduler that the file is for. */
+  system: CronSystem;
   /** Errors, warnings and notes, in line order. */
   diagnostics: Array<CronDiagnostic>;
   /** For each cron implementation, how much of the crontab it runs. */
@@ -165,7 +165,7 @@ export type CronOptions = {
   first_day: number | null;
   /** The day whose jobs are drawn, from 0 (the week's first day, usually Monday) to 6. Default: the day of the peak. */
   day: number | null;
-  /** The ID of the scheduler, to override detection. */
+  /** The ID of a supported scheduler, such as `cron`, to override detection. */
   system: string | null;
   /**
    * Whether a user column precedes each command, as in `/etc/crontab`. An input named `etc/crontab` or `cron.d/NAME`
@@ -193,27 +193,8 @@ export type CronOptions = {
 /** How much a diagnostic matters, from least to most. */
 export type CronSeverity = 'note' | 'warning' | 'error';
 
-/** A parsed crontab, for display. */
-export type CrontabView = {
-  /** The number of lines. */
-  lines: number;
-  /** The jobs, in line order. */
-  entries: Array<EntryView>;
-  /** The variables that the file sets. */
-  variables: Array<Variable>;
-  /** The distinct time zones whose offsets are needed to compute a week. */
-  zones: Array<string>;
-  /** The errors in individual lines. */
-  faults: Array<Fault>;
-  /** The scheduler that the file is for. */
-  system: System;
-  /** How each cron implementation treats the file. Empty for another scheduler's file. */
-  crons: Array<Acceptance>;
-  /** The likely mistakes in the file. */
-  findings: Array<Finding>;
-  /** The automatic fixes that make cron accept the exported file. */
-  mends: Array<Mend>;
-};
+/** The scheduler that a file is for. */
+export type CronSystem = 'cron' | 'kubernetes' | 'github' | 'systemd' | 'eventbridge' | 'quartz' | 'spring' | 'jenkins' | 'unknown';
 
 /** A day of the Gregorian calendar. */
 export type Date = {
@@ -235,109 +216,14 @@ export type DayView = {
   peak: Peak;
 };
 
-/** One job entry, for display. */
-export type EntryView = {
-  /** The line, from 1. */
-  line: number;
-  /** The schedule's fields, or its nickname. */
-  schedule: string;
-  /** Whether the job starts at boot (`@reboot`), so that it is not counted in the load. */
-  is_at_reboot: boolean;
-  /** Whether the first field is seconds, which some schedulers support but cron does not. */
-  has_seconds: boolean;
-  /** Whether no date matches, as with 30 February. */
-  is_never: boolean;
-  /** The job's own time zone, such as one set by `CRON_TZ`; null for the machine's zone. */
-  zone: string | null;
-  /** The user that the job runs as, in a system crontab. */
-  user: string | null;
-  /** The command, as plain text. It is never executed. */
-  command: string;
-};
-
 /** How much of a crontab a cron implementation runs. */
 export type Extent = 'all' | 'rest' | 'nothing';
 
 /** The `detail` of the error that a failed analysis throws. */
 export type Failure = { code: string; file: string | null; line: number | null; messages: Translations };
 
-/** An error in one line: cron would not run the line as intended. */
-export type Fault = {
-  /** The line, from 1. */
-  line: number;
-  /** The column at which the field begins, in bytes from 1; one past the end of the line for a missing field. */
-  column: number;
-  /** The field that has the error. */
-  field: Field;
-  /** What is wrong with the field. */
-  code: FaultCode;
-};
-
-/** What is wrong with a field. */
-export type FaultCode =
-  | 'missing'
-  | 'unreadable'
-  | 'out_of_range'
-  | 'reversed'
-  | 'step_alone'
-  | 'extension'
-  | 'too_long'
-  | 'six_fields'
-  | 'look_alike'
-  | 'quoted'
-  | 'separated'
-  | 'empty_value'
-  | 'bad_quotes'
-  | 'job_in_value'
-  | 'both_days'
-  | 'needs_quotes'
-  | 'interval';
-
-/** The part of a line that a fault refers to. */
-export type Field =
-  | 'second'
-  | 'minute'
-  | 'hour'
-  | 'day_of_month'
-  | 'month'
-  | 'day_of_week'
-  | 'nickname'
-  | 'user'
-  | 'command'
-  | 'variable'
-  | 'year';
-
 /** The translated text for one input file. */
 export type FileMessages = { system: string; diagnostics: Array<string>; fixes: Array<string> };
-
-/** A likely mistake, and the lines that have it. */
-export type Finding = {
-  /** The kind of mistake. */
-  code: FindingCode;
-  /** The line numbers, from 1, in ascending order. */
-  lines: Array<number>;
-};
-
-/** A likely mistake in a crontab that is easy to overlook. */
-export type FindingCode =
-  | 'wide_text'
-  | 'one_line'
-  | 'byte_order_mark'
-  | 'no_newline'
-  | 'carriage_return'
-  | 'return_alone'
-  | 'user_column'
-  | 'no_user'
-  | 'field_as_command'
-  | 'percent'
-  | 'long_command'
-  | 'dash'
-  | 'cron_zone'
-  | 'command_zone'
-  | 'not_expanded'
-  | 'remark_in_value'
-  | 'either_day'
-  | 'blank_in_command';
 
 /** A drag preview: the job at its new time, and the resulting load. */
 export type Held = {
@@ -447,14 +333,21 @@ export type Proposal = {
 /** Why spreading cannot move a job. */
 export type Reason = 'pinned' | 'minute';
 
-/** The error that rejects a whole crontab or request. */
+/** Why a whole input or request is rejected. An [`Error`](crate::Error) adds the location. */
 export type Refusal =
   | 'too_long'
   | 'too_many_lines'
-  | 'day_out_of_range'
+  | 'utf16_without_bom'
+  | 'empty'
+  | 'unknown_system'
+  | 'unknown_zone'
   | 'bad_zone'
+  | 'invalid_date'
+  | 'invalid_day'
+  | 'day_out_of_range'
   | 'demand_out_of_range'
   | 'no_such_entry'
+  | 'ambiguous_job'
   | 'terms_out_of_range'
   | 'no_order'
   | 'order_out_of_reach';
@@ -519,9 +412,6 @@ export type Stay = {
   reason: Reason;
 };
 
-/** A scheduler whose files this crate can parse. */
-export type System = 'cron' | 'kubernetes' | 'github' | 'systemd' | 'eventbridge' | 'quartz' | 'spring' | 'jenkins';
-
 /**
  * A job whose starts are affected by a clock change (DST) in this week. An hourly job is not reported if its real interval
  * stays the same.
@@ -539,16 +429,6 @@ export type Touched = {
 
 /** One sentence in each language. */
 export type Translations = { en: string; th: string };
-
-/** An environment variable that a line sets for the jobs after it. */
-export type Variable = {
-  /** The line, from 1. */
-  line: number;
-  /** The name. `CRON_TZ` sets the time zone of the following schedules; `TZ` affects only their commands. */
-  name: string;
-  /** The value, without quotes. */
-  value: string;
-};
 
 /** A week's load. */
 export type WeekView = {

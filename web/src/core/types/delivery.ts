@@ -374,6 +374,8 @@ export type ScreenView = {
   moments: Array<MomentView>;
   /** The link to this state; null if it would be too long. */
   link: string | null;
+  /** What each action from the start to this state did. Entry `n` leads to scene `n + 1` of `run`. */
+  trace: Array<TraceEntry>;
 };
 
 export const steps = [

@@ -334,7 +334,7 @@ export type PartitionBacklog = {
   /** If unlimited retries of a poison message block the partition, that message's attempt count. */
   blocked_attempts: number | null;
   /** Messages processed from this partition, excluding those that went through the delay queue. */
-  done?: number;
+  done: number;
   /** The index of the consumer that the partition is assigned to. */
   consumer?: number;
 };
@@ -504,37 +504,37 @@ export type Snapshot = {
   /** The first pair processed out of order: the key, then the earlier and later sequence numbers within that key, from 0. */
   first_reordering: [number, number, number] | null;
   /** Messages that were processed successfully. */
-  done?: KindCounts;
+  done: KindCounts;
   /** The part of `done` that was already too old to use, by the TTLs of the scene `useful-age`. */
-  done_stale?: KindCounts;
+  done_stale: KindCounts;
   /** Messages that were processed after a later one of their key. */
-  reordered?: number;
+  reordered: number;
   /** Duplicate side effects. */
-  duplicates?: number;
+  duplicates: number;
   /** Processing attempts. */
-  attempts?: number;
+  attempts: number;
   /** Finished or pending messages that missed the latency objective. Excludes dead letters and redriven messages. */
-  late?: number;
+  late: number;
   /** The highest end-to-end latency of a processed message. Excludes redriven messages. */
-  max_latency?: number;
+  max_latency: number;
   /** Consumers that are up and have never received a message. */
-  idle_consumers?: number;
+  idle_consumers: number;
   /** How many times the DLQ alert has fired. It does not fire again until its owner has responded. */
-  pages?: number;
+  pages: number;
   /** The DLQ alert has fired, and its owner has not responded yet. */
-  is_firing?: boolean;
+  is_firing: boolean;
   /** Dead letters that nobody has reviewed. */
-  unseen?: number;
+  unseen: number;
   /** What the broker retains and where its consumers are. */
-  offsets?: OffsetFrame;
+  offsets: OffsetFrame;
   /** Messages that the second consumer has read, out of those produced before it joined. */
-  past_read?: number;
+  past_read: number;
   /** Messages that the second consumer can never read, out of those produced before it joined. */
-  past_missed?: number;
+  past_missed: number;
   /** Poison messages in the delay queue. */
-  delayed_poison?: number;
+  delayed_poison: number;
   /** The part of `reviewed` that had waited for more than two hours. */
-  reviewed_late?: number;
+  reviewed_late: number;
 };
 
 /** A summary of a latency distribution, in microseconds. */

@@ -80,10 +80,8 @@ export type Options = {
   roles: Array<Role>;
   /** For a chat, the students' names as it shows them, one per line. May be empty. */
   class_list: string;
-  /** The indexes of the [doubts](Table::doubts) whose two rows the teacher confirmed to be the same student. */
-  merged?: Array<number>;
   /** The [key](Doubt::key) of each doubt that the teacher has answered, and whether its rows are the same student. */
-  answers?: Array<[string, boolean]>;
+  answers: Array<[string, boolean]>;
 };
 
 /** A student's code that does not count. A repeat is listed once. */

@@ -1,7 +1,7 @@
 // What the core sends of `incident`. `cargo xtask types` writes this file from the Rust types.
 import type { Gate } from './lifecycle.ts';
 
-/** One step of a run. `groups` selects the messages in QUARANTINED that match any of its keys. */
+/** One action of a run. `groups` selects the messages in QUARANTINED that match any of its keys. */
 export type Action =
   | { type: 'read_logs' }
   | { type: 'read_deploys' }
@@ -9,18 +9,36 @@ export type Action =
   | { type: 'request_report' }
   | { type: 'look_up'; groups: Array<GroupKey> }
   | { type: 'roll_back'; deploy: number }
+  | { type: 'undo_rollback'; deploy: number }
   | { type: 'deploy_fix' }
-  | { type: 'state_effect'; groups: Array<GroupKey>; effect: Effect }
-  | { type: 'state_remediation'; groups: Array<GroupKey>; is_fixed: boolean }
-  | { type: 'request_approval'; groups: Array<GroupKey> }
-  | { type: 'redrive'; groups: Array<GroupKey>; count: number; rate: number; order: Order }
+  | { type: 'fix_segment'; segment: number }
+  | { type: 'redrive'; groups: Array<GroupKey>; claim: Claim; is_resumed: boolean; count: number; rate: number; order: Order }
+  | { type: 'send_rest' }
   | { type: 'redrive_all' }
   | { type: 'stop' }
   | { type: 'hold'; groups: Array<GroupKey>; reason: HoldCause }
-  | { type: 'archive'; groups: Array<GroupKey>; reason: ArchiveReason }
+  | { type: 'archive'; groups: Array<GroupKey>; reasons: Array<ArchiveReason> }
   | { type: 'tick' }
   | { type: 'wait' }
   | { type: 'close' };
+
+/** A step of advice. It applies to the rows that have the operations once the earlier steps are done. */
+export type Advice =
+  | 'stop_redrive'
+  | 'read_logs'
+  | 'fix_cause'
+  | 'fix_second_bug'
+  | 'query_database'
+  | 'request_report'
+  | 'look_up'
+  | 'redrive'
+  | 'resume'
+  | 'repeat'
+  | 'archive_done'
+  | 'archive_superseded'
+  | 'hold_expired'
+  | 'hold_spent'
+  | 'hold_unknown';
 
 /** Why the learner removes messages from the DLQ for good. */
 export type ArchiveReason = 'already_done' | 'superseded' | 'copy' | 'expired';
@@ -44,16 +62,40 @@ export type Basis =
   | 'countdown'
   | 'new_failures'
   | 'failures_in_redrive'
-  | 'stated_limit';
+  | 'stated_limit'
+  | 'other_account'
+  | 'key_kept'
+  | 'key_expired'
+  | 'checkpoint_had_writes'
+  | 'run_unfinished';
+
+/** The briefing that the learner sees at the start of a drill. */
+export type Brief = {
+  /** The version of the drill's rules. */
+  version: number;
+  /** A pass requires stopping new failures within this many minutes of the alert. */
+  stop_within: number | null;
+  /** Work can have been cancelled, so a redrive without querying our database is a guess. */
+  may_be_unwanted: boolean;
+  /** How long the provider keeps each account's idempotency keys. "Safe to repeat" can be claimed only if this is set. */
+  key_hours: number | null;
+  /** The account that the report covers and that redrives use, if the logs name accounts. */
+  account: string | null;
+  /** Messages are agent runs, which a redrive restarts or resumes. The provider's answer concerns a run's last write. */
+  can_resume: boolean;
+  /** The rate to suggest. */
+  default_rate: number;
+};
+
+/** What the learner states at gate 4 in order to redrive. */
+export type Claim = 'none' | 'safe_to_repeat';
 
 /** Another strategy's result on the same variant. */
 export type Comparison = {
   /** The strategy. */
   strategy: Strategy;
   /** Its result. */
-  tally: Tally;
-  /** How long it took, in minutes. */
-  elapsed: number;
+  score: Score;
   /** The link to its run, as practice. */
   link: string | null;
   /** What it did. */
@@ -70,15 +112,12 @@ export type Complication =
   | 'copies'
   | 'superseded'
   | 'short_ttl'
-  | 'rate_limit';
-
-/** Something to do differently. It changes neither the result nor the score. */
-export type ConductRemark =
-  | { type: 'wrong_rollback'; time: string; service: string; broken: number }
-  | { type: 'wrong_fix'; time: string; segment: string }
-  | { type: 'sent_after_failure'; time: string; messages: number }
-  | { type: 'sent_after_complaint'; time: string; messages: number }
-  | { type: 'delay'; minutes: number };
+  | 'rate_limit'
+  | 'no_bad_deploy'
+  | 'fallback_account'
+  | 'idempotency_keys'
+  | 'expired_keys'
+  | 'partial_runs';
 
 /** The number of messages in each place. */
 export type Counts = {
@@ -90,6 +129,16 @@ export type Counts = {
   held: number;
   archived: number;
 };
+
+export const drills = [
+  'first-incident-v2',
+  'missing-row',
+  'expired-keys',
+  'agent-v2',
+  'payments-v2',
+] as const;
+
+export type CourseDrill = (typeof drills)[number];
 
 /** The conditions of a pass. */
 export type Criteria = {
@@ -117,22 +166,60 @@ export type Deadline = {
 
 /** The result of a closed incident. */
 export type Debrief = {
-  /** Whether every criterion is met. */
+  /** Whether every condition is met. */
   is_passed: boolean;
-  /** The conditions of a pass. */
+  /** The conditions of a pass in every version. */
   criteria: Criteria;
-  /** What became of the operations. */
-  tally: Tally;
+  /** Whether new failures were stopped, and within any stated limit; none in version 1, or if nothing was ever broken. */
+  stopped_in_time: boolean | null;
+  /** The link to a practice run at the alert. */
+  replay: string | null;
+  /** After a failure, the replay that can still be passed. */
+  second_chance: SecondChance | null;
+  /** Every cause of a failure, starting with the one behind the worst finding. */
+  causes: Array<FailureCause>;
+  /** After a pass, the mistakes that missed too little work to fail it. */
+  tolerated: Array<Mistake>;
+  /** How the run went. */
+  score: Score;
+  /** The operations that were redriven without gates, or redriven or archived without evidence. */
+  unsupported: number;
   /** Redrive everything, hold everything, and the reference. */
   comparisons: Array<Comparison>;
-  /** Most serious first, then by time. */
+  /** Most serious first. */
   findings: Array<Finding>;
-  /** The findings merged by kind, and what is left in the DLQ. */
-  explanation: Explanation;
+  /** What to do differently, also after a pass. */
+  remarks: Array<Remark>;
+  /** The currency or language whose bug a redrive has shown, if no fix has covered it. */
+  unfixed_segment: string | null;
+  /** The first operation with the most serious harm. */
+  example: HarmExample | null;
+  /** What is left in the DLQ. */
+  remainders: Array<Remainder>;
+  /** The archived operations that took effect, which our database has not recorded. */
+  unrecorded: number;
+  /** The wanted operations that expired without taking effect. */
+  expired: number;
   /** This variant's complications. */
   complications: Array<Complication>;
-  /** What was hidden. */
+  /** What was hidden. For agent runs, it concerns the last write. */
   truth: Array<Truth>;
+  /** The operations by what came of them. */
+  fates: Array<Fate>;
+  /** The rows of the page's table, which add up to the screen's counts. */
+  message_rows: Array<MessageRow>;
+  /** The operations that had taken effect, but have no row in the provider's report. */
+  unreported: number;
+  /** The calls that the report does not cover, if there are any. */
+  report_gap: ReportGap | null;
+  /** Where the operations that are still waiting are. */
+  shortfall: Shortfall;
+};
+
+export type Delay = {
+  limit: TimeLimit;
+  /** The minutes in which the learner only waited, up to the first mistake, the end, or the fix that came too late. */
+  minutes_waited: number;
 };
 
 /** An entry of the deploy list. */
@@ -152,28 +239,32 @@ export type Deploy = {
 /** The debrief's three totals. The DLQ includes HELD. */
 export type Destination = 'dlq' | 'succeeded' | 'archived';
 
-/** A message on the diagram. */
-export type Dot = {
-  /** Identifies it throughout the run. */
-  id: number;
-  /** Its type, as an index into [`Screen::types`]. */
+/** Consecutive messages on the diagram that look the same. */
+export type Dots = {
+  /** Each identifies a message throughout the run. */
+  ids: Array<number>;
+  /** Their type, as an index into [`Screen::types`]. */
   kind: number;
-  /** Where it is. */
+  /** Where they are. */
   place: Place;
-  /** Whether it is selected. */
+  /** Whether they are selected. */
   is_selected: boolean;
-  /** Whether the learner holds it in the DLQ. */
+  /** Whether the learner holds them in the DLQ. */
   is_on_hold: boolean;
+  /** Whether they were duplicated, lost or run when no longer wanted. False until the incident is closed. */
+  is_harmed: boolean;
 };
 
-export const drills = [
-  'first-incident',
-  'payments',
-  'agent',
-] as const;
-
 /** An incident to practice on. */
-export type Drill = (typeof drills)[number];
+export type DrillId =
+  | 'first-incident'
+  | 'payments'
+  | 'agent'
+  | 'first-incident-v2'
+  | 'missing-row'
+  | 'expired-keys'
+  | 'agent-v2'
+  | 'payments-v2';
 
 /** A screen, with the result of the action that led to it. */
 export type DrillView = {
@@ -197,45 +288,16 @@ export type Durations = {
   wait: number;
 };
 
-/** What the learner states about the side effect. Only `None` passes gate 4. */
-export type Effect = 'none' | 'unknown' | 'happened';
-
 /** An event and its time. */
 export type Entry = {
   /** The time of day. */
   time: string;
   /** What happened. */
-  event: Event;
+  event: TimelineEvent;
 };
 
-/** An entry of the timeline. `messages` counts those that it concerns, and `types` names their types. */
-export type Event =
-  | { type: 'alert'; messages: number }
-  | { type: 'logs_read' }
-  | { type: 'deploys_read' }
-  | { type: 'database_read' }
-  | { type: 'report_received' }
-  | { type: 'looked_up'; operations: number }
-  | { type: 'lookup_failed' }
-  | { type: 'rolled_back'; service: string }
-  | { type: 'fix_deployed' }
-  | { type: 'approved'; messages: number }
-  | { type: 'redrive_started'; messages: number; types: Array<string>; rate: number; has_gates: boolean }
-  | { type: 'redrive_ended'; succeeded: number; failed: number; unsent: number }
-  | { type: 'held'; messages: number; types: Array<string>; reason: HoldCause }
-  | { type: 'archived'; messages: number; types: Array<string>; reason: ArchiveReason }
-  | { type: 'expired'; messages: number }
-  | { type: 'closed' };
-
-/** What a debrief and an incident note say beyond the counts. */
-export type Explanation = {
-  /** One per kind of finding, most serious first. */
-  summaries: Array<FindingSummary>;
-  /** The operations that were redriven without gates, or redriven or archived on an unsupported claim. */
-  unsupported: number;
-  /** What is left in the DLQ. */
-  remainders: Array<Remainder>;
-};
+/** Something that the learner did, or left too long. */
+export type FailureCause = { type: 'delay' } & Delay | Mistake;
 
 /** The operations of one type that had the same fate. */
 export type Fate = {
@@ -263,45 +325,45 @@ export type FateDecision =
 /** What came of it. The first three are harms. */
 export type FateResult = 'duplicated' | 'ran_unwanted' | 'lost' | 'recovered' | 'deduplicated' | 'not_repeated' | 'not_run' | 'waiting';
 
-/** The operations of one type that one action affected in the same way. */
+/** Everything that went wrong in one way. A guess that did harm is listed only as the harm. */
 export type Finding = {
   /** What went wrong. */
   kind: FindingKind;
   /** Whether it costs nothing. */
   is_remark: boolean;
-  /** The message type. */
-  message_type: string;
   /** How many operations it concerns. */
   operations: number;
-  /** Their IDs. */
-  operation_ids: Array<string>;
-  /** When the action was taken. */
+  /** In the order of their actions. */
+  cases: Array<FindingCase>;
+};
+
+/** The operations that one action affected on the same evidence, and that needed the same response. */
+export type FindingCase = {
+  /** When the action was taken, or the TTL ran out. */
   time: string;
-  /** The evidence that the learner had then. */
+  /** The message types. */
+  message_types: Array<string>;
+  /** The operations' IDs. */
+  operation_ids: Array<string>;
+  /** What the learner stated, if the action was a redrive through the gates. */
+  claim: Claim | null;
+  /** Whether the action was a redrive without gates. */
+  skipped_gates: boolean;
+  /** The reason that the learner gave, if the action was to archive. */
+  archive_reason: ArchiveReason | null;
+  /** The evidence that the learner had. */
   basis: Basis;
-  /** The link to a practice run that stops before that action. */
+  /** Whether this was a lucky guess: no operation was harmed, but the learner's evidence did not rule out harm. */
+  is_guess: boolean;
+  /** What to do instead from the replay's start, in order. */
+  advice: Array<Advice>;
+  /** The link to a practice run that stops before the action. */
   replay: string | null;
   /** The time at which that run resumes. */
   replay_time: string;
 };
 
-/** The findings of one kind whose actions had the same evidence. */
-export type FindingCase = {
-  /** The evidence; none where it makes no difference to the finding. */
-  basis: Basis | null;
-  /** Whether the action was a redrive without gates. */
-  skipped_gates: boolean;
-  /** The reason that the learner gave, if the action was to archive. */
-  archive_reason: ArchiveReason | null;
-  /** When the actions were taken. */
-  times: Array<string>;
-  /** The message types. */
-  message_types: Array<string>;
-  /** How many operations they concern. */
-  operations: number;
-};
-
-/** What went wrong, most serious first. The last three are remarks, and cost nothing. */
+/** What went wrong, most serious first. `CanaryFailure` and later kinds are only remarks, with no penalty. */
 export type FindingKind =
   | 'duplicated'
   | 'ran_superseded'
@@ -318,25 +380,9 @@ export type FindingKind =
   | 'held_recoverable'
   | 'canary_failure'
   | 'held_finished'
-  | 'held_unknowable';
-
-/** All findings of one kind. */
-export type FindingSummary = {
-  /** What went wrong. */
-  kind: FindingKind;
-  /** Whether it costs nothing. */
-  is_remark: boolean;
-  /** How many operations it concerns. */
-  operations: number;
-  /** How many of those were duplicated, lost or run when no longer wanted. */
-  harmed: number;
-  /** In the order of their first action. */
-  cases: Array<FindingCase>;
-  /** The link to a practice run that stops before the first action. */
-  replay: string | null;
-  /** The time at which that run resumes. */
-  replay_time: string;
-};
+  | 'held_unknowable'
+  | 'wrong_label'
+  | 'wrong_claim';
 
 /** How many selected messages one gate refuses. */
 export type GateCount = {
@@ -386,6 +432,26 @@ export type Group = {
 
 /** A filter on the messages in QUARANTINED and HELD. It has one digit per field, and 0 matches every value. */
 export type GroupKey = string;
+
+/** One harmed operation, with the records that show the harm. */
+export type HarmExample = {
+  /** The kind of harm: one of the first four variants of [`FindingKind`]. */
+  harm: FindingKind;
+  /** The message type, or the agent's tool. */
+  effect: string;
+  /** The business ID. */
+  operation_id: string;
+  /** The customer's ID. */
+  customer: string;
+  /** With its currency; empty if no money moved. */
+  amount: string;
+  /** Its log before the redrive. */
+  log: Array<LogLine>;
+  /** The provider's records now: a row for each time that the effect happened. */
+  provider_rows: Array<Row>;
+  /** Its status in our database before the redrive. */
+  database_status: string;
+};
 
 /** Why the learner leaves messages in the DLQ. */
 export type HoldCause = 'missing_evidence' | 'no_fix' | 'expired' | 'needs_owner';
@@ -442,11 +508,35 @@ export type MessageView = {
   redrives: number;
 };
 
+export type Mistake =
+  | {
+    type: 'decision';
+    kind: FindingKind;
+    /** Every operation that the action affected in this way. The evidence and the advice are those of the first. */
+    found: FindingCase;
+    /** Set if the action was a redrive. */
+    redrive: SentRedrive | null;
+    /** How many the whole run had like this: messages if they failed in a redrive, and otherwise operations. */
+    in_whole_run: number;
+  }
+  | { type: 'wrong_rollback'; time: string; service: string };
+
+/** An error with which new messages reach the DLQ. */
+export type NewFailures = { error: string; per_minute: number };
+
 /** Which messages of a selection are redriven first. */
 export type Order = 'oldest' | 'random';
 
 /** Where a message is: one of the lifecycle's six states, or outside the diagram. */
 export type Place = 'unsent' | 'ready' | 'retry' | 'quarantined' | 'redriven' | 'succeeded' | 'held' | 'archived';
+
+/** A post in the incident channel. */
+export type Post = {
+  /** The time of day. */
+  time: string;
+  /** The post's topic, which also determines its author. */
+  topic: Topic;
+};
 
 /** The running redrive, or the latest one. */
 export type Progress = {
@@ -499,6 +589,16 @@ export type Query = {
   position: number;
 };
 
+/** The messages of the latest redrive that failed with an error. */
+export type RedriveFailures = {
+  /** The row to read. An error that the rate does not explain comes first. */
+  group: GroupKey;
+  /** How many timed out because they were above the provider's rate limit. */
+  over_limit: number;
+  /** How many failed with another error. */
+  others: number;
+};
+
 /** Why an action cannot be done. Nothing changes. */
 export type Refusal =
   | 'closed'
@@ -528,6 +628,36 @@ export type Remainder = {
   operation_ids: Array<string>;
 };
 
+/** Something to do differently. It changes neither the result nor the score. */
+export type Remark =
+  | { type: 'wrong_rollback'; time: string; service: string; broken: number }
+  | { type: 'wrong_fix'; time: string; segment: string }
+  | { type: 'sent_after_failure'; time: string; messages: number }
+  | { type: 'sent_after_complaint'; time: string; messages: number }
+  | { type: 'delay'; minutes: number };
+
+/** The calls before the alert that the provider's report does not cover. In one variant, all have the same reason. */
+export type ReportGap = {
+  /** The last minute that the report covers, whether or not the learner requested it. */
+  cutoff: string;
+  /** Set if they went to an account that the report does not cover. Otherwise they came after its cutoff. */
+  other_account: string | null;
+  /** One for each operation. */
+  calls: number;
+  /** When the first failed. */
+  first: string;
+  /** When the last did. */
+  last: string;
+};
+
+/** The messages that "Send the rest" draws from. */
+export type RestSource = {
+  /** Their rows in the table. Evidence may have split them since the canary. */
+  groups: Array<GroupKey>;
+  /** The operations that a lookup would ask about, and its minutes; none if it is done, or the service is down. */
+  lookup: [number, number] | null;
+};
+
 /** An operation in the provider's records or our database. */
 export type Row = {
   /** The business ID. */
@@ -540,12 +670,35 @@ export type Row = {
   amount: string;
 };
 
-/** The state of a run, as the page shows it. */
+/** How a run went. Compare runs by the minutes to stop and the minutes waited, which delay never improves. */
+export type Score = {
+  /** The minutes from the alert to the close. */
+  elapsed: number;
+  /** The minutes from the alert until nothing was broken any more; none if something still is. */
+  minutes_to_stop: number | null;
+  /**
+   * The mean minutes from the alert to recovery, for the recoverable operations of the backlog; none if none was recovered.
+   * An operation that was not recovered counts as 12 hours, unless its failure was excused.
+   */
+  minutes_waited: number | null;
+  /** The operations that were duplicated, lost or run when no longer wanted. */
+  harmed: number;
+  /** The unharmed operations that could have been recovered and were not, failures in canaries included. */
+  still_waiting: number;
+  /** The repeats that the provider recognized by their idempotency key. The tally leaves them out. */
+  deduplicated: number;
+  /** What became of the other operations. */
+  tally: Tally;
+};
+
+/** A run as the learner sees it. */
 export type Screen = {
   /** The link to this state; none if the run is too long for a link. */
   link: string | null;
   /** The drill. */
-  drill: Drill;
+  drill: DrillId;
+  /** Its rules. */
+  brief: Brief;
   /** The variant's number. */
   variant: number;
   /** Whether the run is a replay, which earns no completion code. */
@@ -554,16 +707,22 @@ export type Screen = {
   queue: string;
   /** The message types. */
   types: Array<string>;
-  /** The body's field that [`Split::segment`](crate::Split::segment) groups by. */
+  /** The body's field that [`Split::segment`] groups by. */
   segment_field: string;
   /** The time of day. */
   clock: string;
   /** The minutes since the alert. */
   elapsed: number;
-  /** When the first exception occurred. */
+  /** When the first exception occurred; empty if there are only timeouts. */
   first_exception_at: string;
+  /** That exception's text. */
+  first_exception: string | null;
   /** How many messages reach the DLQ per minute. */
   new_failures_per_minute: number;
+  /** The same for each error. */
+  new_failures: Array<NewFailures>;
+  /** The minutes from the alert until nothing was broken any more; none while something is. */
+  stopped_after: number | null;
   /** The next deadline within an hour. */
   deadline: Deadline | null;
   /** The size of each place. */
@@ -571,11 +730,17 @@ export type Screen = {
   /** The messages in QUARANTINED without a decision. */
   undecided: number;
   /** Every published message, in the table's order. */
-  dots: Array<Dot>;
+  dots: Array<Dots>;
+  /** The IDs of the messages in HELD that a final gate refused. The others there failed again. */
+  refused: Array<number>;
   /** The table. */
   groups: Array<Group>;
-  /** The selected groups; none if the table is empty. */
+  /** The selected groups; none if the table is empty. Its gates assume the statements and the approval of a redrive. */
   selection: Selection | null;
+  /** The rows of the table that its keys cover. The key of messages that arrived after a lookup also covers those that it answered. */
+  selected_groups: Array<GroupKey>;
+  /** When the open message failed in its redrive. Its error is then that redrive's. */
+  redrive_failed_at: string | null;
   /** Whether the learner has the logs. */
   has_logs: boolean;
   /** Whether the learner has read our database. */
@@ -586,10 +751,22 @@ export type Screen = {
   fixes: Array<string>;
   /** Whether a fix can be deployed now. */
   can_deploy_fix: boolean;
+  /** If not empty, the fix is for a second bug, and has to name one of these. */
+  fix_choices: Array<string>;
+  /** How many messages "Send the rest" would redrive, if it is on offer. */
+  rest: number | null;
+  /** Where those messages are. */
+  rest_source: RestSource | null;
+  /** The incident channel, oldest post first. */
+  channel: Array<Post>;
   /** What is known about the provider. */
   provider: Provider;
   /** The latest redrive. */
   progress: Progress | null;
+  /** Set if some of its messages failed with an error. */
+  redrive_failures: RedriveFailures | null;
+  /** The lowest rate at which the calls of any redrive have timed out. */
+  failed_rate: number | null;
   /** The minutes that actions take. */
   durations: Durations;
   /** The redrive rates on offer. */
@@ -600,6 +777,16 @@ export type Screen = {
   timeline: Array<Entry>;
   /** The result, once the incident is closed. */
   debrief: Debrief | null;
+};
+
+/** The replay that a failed run's debrief offers first. */
+export type SecondChance = {
+  /** A practice run that stops before the first mistake if it can be passed from there, and otherwise at the alert. */
+  link: string | null;
+  /** The earliest action that counted against the pass; none if the learner only let time run out. */
+  first_mistake: Mistake | null;
+  /** Set if the replay starts at the alert because of a time limit. */
+  delay: Delay | null;
 };
 
 /** The selected messages. */
@@ -634,18 +821,35 @@ export type Selection = {
   lookup_minutes: number;
   /** Whether all are approved, which archiving needs. */
   is_approved: boolean;
-  /** The stated remediation, if it is the same for all. */
-  is_stated_fixed: boolean | null;
-  /** The stated side effect, if it is the same for all. */
-  stated_effect: Effect | null;
   /** The eight gates, in order. */
   gates: Array<GateCount>;
   /** How many pass all eight. */
   eligible: number;
   /** A size for a canary, if more than that are eligible. */
   canary: number | null;
-  /** Whether each selected type and error has had a redrive. */
-  was_sampled: boolean;
+};
+
+/** What a redrive sent. */
+export type SentRedrive = {
+  messages: number;
+  /** Messages per minute. */
+  rate: number;
+  /** How many of them failed for the reason that the mistake names, whether or not that counted against the learner. */
+  failed: number;
+  failed_types: Array<string>;
+  /** It was larger than a canary, and was the first redrive of the messages that went wrong. */
+  skipped_canary: boolean;
+};
+
+/** The messages that are left in the DLQ, beside the score's `still_waiting`. The first three add up to the DLQ. */
+export type Shortfall = {
+  /** One message for each operation that is still waiting. */
+  waiting: number;
+  /** Their redrive timed out, but the provider had executed it. They count as recovered. */
+  executed: number;
+  others: number;
+  /** The operations that are still waiting, but have no message left. */
+  archived: number;
 };
 
 /** The fields that divide groups, besides state, type and last error. */
@@ -694,6 +898,43 @@ export type Task =
   | 'meet_deadline'
   | 'decide';
 
+export type TimeLimit = 'stop' | 'ttl';
+
+/** Something that happened. `messages` counts those that it concerns, and `types` names their types. */
+export type TimelineEvent =
+  | { type: 'alert'; messages: number }
+  | { type: 'logs_read' }
+  | { type: 'deploys_read' }
+  | { type: 'database_read' }
+  | { type: 'report_received' }
+  | { type: 'looked_up'; operations: number }
+  | { type: 'lookup_failed' }
+  | { type: 'rolled_back'; service: string }
+  | { type: 'rollback_undone'; service: string }
+  | { type: 'fix_deployed' }
+  | { type: 'segment_fix_deployed'; segment: string }
+  | { type: 'approved'; messages: number }
+  | { type: 'stated_safe_to_repeat'; messages: number }
+  | { type: 'recovery_chosen'; messages: number; is_resumed: boolean }
+  | { type: 'redrive_started'; messages: number; types: Array<string>; rate: number; has_gates: boolean }
+  | { type: 'redrive_ended'; succeeded: number; failed: number; unsent: number }
+  | { type: 'held'; messages: number; types: Array<string>; reason: HoldCause }
+  | { type: 'archived'; messages: number; types: Array<string>; reason: ArchiveReason }
+  | { type: 'expired'; messages: number }
+  | { type: 'closed' };
+
+/** What a post says. */
+export type Topic =
+  | { type: 'alert'; messages: number; is_growing: boolean }
+  | { type: 'failures_stopped' }
+  | { type: 'still_failing' }
+  | { type: 'rollback_broke'; service: string; message_type: string }
+  | { type: 'redrive_failing'; error: string }
+  | { type: 'redrive_request' }
+  | { type: 'overdue'; minutes: number }
+  | { type: 'waiting'; minutes: number }
+  | { type: 'complaint'; harm: FindingKind; effect: string; customer: string; operation_id: string; amount: string; others: number };
+
 /** An incident at one time, as input for triage. */
 export type TriageExport = {
   /** The variant's name. */
@@ -732,3 +973,11 @@ export type Truth = {
   /** How many still had to be done. */
   outstanding: number;
 };
+
+export const version1Drills = [
+  'first-incident',
+  'payments',
+  'agent',
+] as const;
+
+export type Version1Drill = (typeof version1Drills)[number];

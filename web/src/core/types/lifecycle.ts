@@ -9,16 +9,6 @@ export type AcceptedAttempt = {
   unchecked: Array<Gate>;
 };
 
-/** An action's outcome, with everything that the UI shows next. */
-export type ActedView = {
-  /** The action's outcome. */
-  answer: Answer;
-  /** The events emitted, in order. */
-  events: Array<Event>;
-  /** The screen after the action. */
-  screen: ScreenView;
-};
-
 /** An action and its arguments, for display. */
 export type ActionView =
   | 'receive_once'
@@ -299,8 +289,8 @@ export type LabScreen = {
   effect: SideEffect;
   /** How many times the side effect has happened; null if unknown. */
   charged: number | null;
-  /** The author's name for the side effect, such as "Email sent"; null if there is none. Optional in TypeScript. */
-  side_effect?: string | null;
+  /** The author's name for the side effect, such as "Email sent"; null if there is none. */
+  side_effect: string | null;
   /** Whether the operator can hold the message, which requires it to be QUARANTINED. */
   can_hold: boolean;
   /** Whether the operator is holding the message at this step. */
@@ -319,22 +309,22 @@ export type LabScreen = {
   note: NoteView | null;
   /** What was known about the side effect at the time of that decision. */
   note_effect: SideEffect;
-  /** What to do next. Always present, but optional in TypeScript so that older code that constructs a screen still compiles. */
-  guide?: Guide;
+  /** What to do next. */
+  guide: Guide;
   /** The phase of the course's example. */
   task: Task;
   /** The challenge that this state solves, if any. */
   solved: Challenge | null;
   /** The link to this step; null when it would be too long. */
   link: string | null;
-  /** The stored body's top-level fields. Always present, but optional in TypeScript, like `guide`. */
-  fields?: Array<BodyField>;
+  /** The stored body's top-level fields. */
+  fields: Array<BodyField>;
   /** Those of the candidate body; null if none is offered. */
-  candidate_fields?: Array<BodyField> | null;
+  candidate_fields: Array<BodyField> | null;
   /** The latest refusal, unless a later move has passed its gates. Unlike `path`, it can lead from HELD to HELD. */
-  refusal?: Transition | null;
-  /** Each attempt that ran the side effect, in order. Always present, but optional in TypeScript, like `guide`. */
-  accepted?: Array<AcceptedAttempt>;
+  refusal: Transition | null;
+  /** Each attempt that ran the side effect, in order. */
+  accepted: Array<AcceptedAttempt>;
 };
 
 /** The remaining budgets and time to live. */
@@ -347,21 +337,6 @@ export type LeftView = {
   ticks: number;
 };
 
-/** The location of a message in an example. */
-export type LetterPlace = 'tray' | 'consumer' | 'held';
-
-/** The message at one stage of an example. */
-export type LetterView = {
-  /** Where the message is. */
-  place: LetterPlace;
-  /** The view of the lab at this stage. */
-  view: View;
-  /** Each attempt in order, including retries that are still pending. */
-  tries: Array<Try>;
-  /** How many times the customer was charged; `None` if that is unknown. */
-  charged: number | null;
-};
-
 /** A gate with its current input. */
 export type LiveGate = {
   /** The gate. */
@@ -372,8 +347,8 @@ export type LiveGate = {
   passes: boolean;
   /** Whether the rules skip this gate. */
   is_off: boolean;
-  /** What an operator can do about the input. Always present, but optional in TypeScript, like [`LabScreen::guide`]. */
-  kind?: InputKind;
+  /** What an operator can do about the input. */
+  kind: InputKind;
 };
 
 /** A snapshot of a message's state and counters. */
@@ -486,14 +461,6 @@ export type PolicyView = {
   ttl: number;
 };
 
-/** A preview of what a move would do. */
-export type PreviewView = {
-  /** The move. */
-  move: Move;
-  /** The result that the move would have. */
-  step: StepView;
-};
-
 /** One answer choice when the learner predicts a move's outcome. */
 export type ProspectView = {
   /** The predicted outcome. */
@@ -570,24 +537,6 @@ export type RequestView = {
 /** The schema versions a consumer supports, in ascending order. */
 export type SchemaSet = Array<number>;
 
-/** Everything that the UI shows at the current step. */
-export type ScreenView = {
-  /** The view of the lab's state. */
-  view: View;
-  /** The result of each attempt, in order. */
-  tries: Array<Try>;
-  /** The number of attempts that took effect; null if unknown. */
-  charged: number | null;
-  /** Every step of the history; see [`SessionViews::timeline`]. */
-  moments: Array<MomentView>;
-  /** The decision note; see [`SessionViews::note`]. */
-  note: NoteView | null;
-  /** What each move would do. Empty unless previews were requested. */
-  previews: Array<PreviewView>;
-  /** The link to this step; null if it would be too long. */
-  link: string | null;
-};
-
 /** The side effect of earlier attempts, according to the downstream system. Only `None` passes gate 4 (Known effect). */
 export type SideEffect = 'none' | 'unknown' | 'happened';
 
@@ -604,20 +553,6 @@ export type StepView = {
   view: View;
 };
 
-/** One example failure: a message before and after a redrive. */
-export type StoryView = {
-  /** The message before the redrive. */
-  rest: LetterView;
-  /** The message after the redrive. */
-  end: LetterView;
-  /** The zero-based index of the gate that refused the message, or `None` if none did. The final gates share index 8. */
-  stopped_at: number | null;
-  /** Whether the main queue is still retrying a copy of the message. */
-  has_copy: boolean;
-  /** Whether fixing the consumer makes the redrive safe. */
-  can_mend: boolean;
-};
-
 /** The phase of the course's example: a summary of the guide's [`Advice`]. */
 export type Task = 'receive' | 'approve' | 'fix' | 'redrive' | 'consume' | 'unblock' | 'recover' | 'done';
 
@@ -632,9 +567,6 @@ export type Transition = {
   /** The gate that refused the message, if one did. */
   refused_by: Gate | null;
 };
-
-/** The result of one delivery attempt. */
-export type Try = 'failed' | 'worked' | 'unanswered' | 'to_come';
 
 /** A rule change that the course forbids. The lab offers it to show what goes wrong. */
 export type Variant = 'resets_age' | 'resets_total' | 'edits_body' | 'consume_returns';

@@ -244,4 +244,6 @@ export type WorldView = {
   day: Day;
   /** A hash of `day`. */
   digest: string;
+  /** The times of the day's side effects and lease renewals. */
+  timings: Timings;
 };

@@ -1,15 +1,5 @@
 // What the core sends of `settings`. `cargo xtask types` writes this file from the Rust types.
 
-/** The findings that an answer would add. */
-export type Addition = {
-  /** The answer. */
-  answer: Answer;
-  /** The rules that would be violated. */
-  codes: Array<Code>;
-  /** The duration that the answer is compared with, in milliseconds. */
-  from: number | null;
-};
-
 /** A setting that an answer can override, to see the effect of another value. */
 export type Adjustable = {
   /** The key in [`Options::answers`](crate::Options::answers). */
@@ -24,6 +14,9 @@ export type Adjustable = {
 
 /** A class of answers. */
 export type Answer = 'yes' | 'no' | 'more' | 'less';
+
+/** The type of an answer. */
+export type AnswerKind = 'truth' | 'seconds' | 'number';
 
 /** Whether a fix may be applied without review, and why not. */
 export type Applicability = 'safe' | 'needs_handler_change' | 'needs_permission' | 'needs_decision' | 'manual';
@@ -43,32 +36,6 @@ export type Caveat = {
   /** The variable, profile or file that it is about; empty if its kind has none. */
   subject: string;
 };
-
-/** The ID of a rule that [`judge`](super::judge) checks. */
-export type Code =
-  | 'no_letters'
-  | 'failures_ignored'
-  | 'dies_before_dlq'
-  | 'letters_expire'
-  | 'backlog_expires'
-  | 'filter_deletes'
-  | 'wrong_letterbox'
-  | 'push_drops'
-  | 'letters_nowhere'
-  | 'letters_at_most_once'
-  | 'looking_deletes'
-  | 'crash_loses'
-  | 'worker_lost_acked'
-  | 'overflow_deletes'
-  | 'deploy_refused'
-  | 'poison_blocks'
-  | 'poison_loops'
-  | 'run_outlives_lease'
-  | 'wait_outlives_lease'
-  | 'batch_repeats'
-  | 'one_try'
-  | 'dead_untried'
-  | 'order_breaks';
 
 /** An input that could not be checked. */
 export type ConfigError = {
@@ -150,8 +117,6 @@ export type ConfigScreen = {
   totals: ConfigTotals | null;
   /** The error that prevented the analysis; null if it succeeded. */
   error: ConfigError | null;
-  /** The result in the released format, for the custom element's step event. */
-  answer: { Ok : Report } | { Err : Refusal };
   en: ConfigMessages;
   th: ConfigMessages;
 };
@@ -260,28 +225,6 @@ export type FileChange = {
   after: string;
 };
 
-/** A violation of a rule. */
-export type Finding = {
-  /** The rule that is violated. */
-  code: Code;
-  /** The impact on messages. */
-  harm: Harm;
-  /** The duration after which the harm occurs, in milliseconds. */
-  after: number | null;
-  /** The number of attempts after which the harm occurs. */
-  tries: number | null;
-  /** How long the DLQ keeps a message in the worst case, in milliseconds. */
-  kept: number | null;
-  /** Why AWS rejects the configuration. */
-  refused: Refused | null;
-  /** The shortest sequence of events that causes the harm. */
-  run: Array<Step>;
-  /** The fix. */
-  mend: Mend | null;
-  /** The setting that causes the finding, if the user can override it to try other values. */
-  turn: Turn | null;
-};
-
 /** A change that resolves a diagnostic. Apply all of its edits or none. */
 export type Fix = {
   /** The ID of the rule that it is for. */
@@ -297,46 +240,6 @@ export type Fix = {
   /** The new value in milliseconds, if it is a duration. */
   duration: number | null;
 };
-
-/** A config format. */
-export type Format =
-  | 'terraform'
-  | 'cloudformation'
-  | 'attributes'
-  | 'rabbitmq'
-  | 'celery'
-  | 'kafka-connect'
-  | 'spring-kafka'
-  | 'bullmq'
-  | 'sidekiq';
-
-/** The impact of a finding. */
-export type Harm = 'lost' | 'refused' | 'blocked' | 'doubled' | 'wrongly_dead';
-
-/** The report for one queue and its consumer. */
-export type Hearing = {
-  /** The queue, policy or connector, as the file names it. */
-  queue: string;
-  /** The name of its dead-letter queue. */
-  dlq: string | null;
-  /** The resource that connects the queue to its consumer. */
-  reader: string | null;
-  /** The settings that were read. */
-  settings: Array<Setting>;
-  /** The findings, the most harmful first. */
-  findings: Array<Finding>;
-  /** Questions that the file leaves open and that could change the result. */
-  questions: Array<Question>;
-  /** The thresholds beyond which messages are lost, duplicated or dead-lettered. */
-  margins: Margins;
-  /** The edits that would save the user's overrides of adjustable settings ([`Turn`]). */
-  changes: Array<Mend>;
-  /** A share link with the numeric settings only. `None` if the queue is not on AWS or one of the settings is unknown. */
-  link: string | null;
-};
-
-/** The type of an answer. */
-export type Kind = 'truth' | 'seconds' | 'number';
 
 /** A range of text. Lines and columns count from 1, columns are in characters, and the end is exclusive. */
 export type Location = {
@@ -381,42 +284,6 @@ export type Measure = {
   kept: number | null;
 };
 
-/** A fix for a finding: lines of the file and their replacement, or a command. */
-export type Mend = {
-  /** The rule whose finding it fixes. */
-  finding: Code;
-  /** The first line that changes, counted from 1; `None` for a command. */
-  line: number | null;
-  /** The current lines. */
-  old: string;
-  /** The replacement lines, or the command to run. */
-  new: string;
-  /** The new value in milliseconds, if it is a duration. The fix's trade-off depends on it. */
-  value: number | null;
-};
-
-/** What a setting controls. */
-export type Name =
-  | 'lease'
-  | 'timeout'
-  | 'batch'
-  | 'window'
-  | 'partial'
-  | 'tries'
-  | 'retention'
-  | 'dlq_retention'
-  | 'delay'
-  | 'fifo'
-  | 'reserved'
-  | 'max_concurrency'
-  | 'readers'
-  | 'version'
-  | 'acks_late'
-  | 'rejects_lost'
-  | 'tolerance'
-  | 'poll_records'
-  | 'removes_failed';
-
 /** Something that the inputs do not say and that could change the result. */
 export type OpenQuestion = {
   /** The key in [`Options::answers`](crate::Options::answers); `value:NAME` for an unresolved value. */
@@ -427,7 +294,7 @@ export type OpenQuestion = {
    */
   answer_id?: string;
   /** The type of the answer. */
-  kind: Kind;
+  kind: AnswerKind;
   /** The name of the missing config value; `None` for a question about run-time behavior. */
   missing: string | null;
   /** The source code that makes the value unknown. */
@@ -438,16 +305,6 @@ export type OpenQuestion = {
 
 /** Where a value comes from. */
 export type Origin = { file: Location } | 'default' | { unknown: string } | 'unset';
-
-/** Something that the file does not say and that could change the result. */
-export type Question = {
-  /** The question's ID; `value:NAME` for a value that is defined outside the file. */
-  id: string;
-  /** The type of the answer: yes or no, or a number. */
-  kind: Kind;
-  /** The answers that would add findings. */
-  adds: Array<Addition>;
-};
 
 /** One queue with one of its consumers. */
 export type QueueReport = {
@@ -491,67 +348,32 @@ export type QueueStatus =
     missing: Array<string>;
   };
 
-/** The error for an input that could not be checked. */
-export type Refusal = {
-  /** The cause. */
-  code: RefusalCode;
-  /** The line of the error, counted from 1. */
-  line: number;
-  /** That line, at most 80 characters of it. */
-  excerpt: string;
-};
-
-/** Why an input could not be checked. */
-export type RefusalCode =
-  | 'empty'
-  | 'too_long'
-  | 'not_text'
-  | 'too_deep'
-  | 'broken_json'
-  | 'broken_yaml'
-  | 'tab'
-  | 'broken_terraform'
-  | 'curly_quote'
-  | 'ends_too_early'
-  | 'not_recognized';
-
-/** Why AWS rejects a configuration. */
-export type Refused =
-  | 'timeout_over_lease'
-  | 'concurrency'
-  | 'batch_without_window'
-  | 'batch_too_large'
-  | 'window_on_fifo'
-  | 'dlq_of_other_type'
-  | 'out_of_range'
-  | 'not_allowed';
-
-/** The result of checking one config file. */
-export type Report = {
-  /** The detected config format. */
-  format: Format;
-  /** One report per queue and consumer, the most harmful first. */
-  hearings: Array<Hearing>;
-};
-
-/** A setting as it was read. */
-export type Setting = {
-  /** What the setting controls. */
-  name: Name;
-  /** Its value: durations in milliseconds, yes and no as 1 and 0. */
-  value: number | null;
-  /** Where the value comes from. */
-  source: Source;
-};
-
-/** What a setting controls. The set is open. */
-export type SettingId = string;
+/** What a setting controls. Its serialized name is the setting's `id` in JSON reports. */
+export type SettingId =
+  | 'lease'
+  | 'timeout'
+  | 'batch'
+  | 'window'
+  | 'partial'
+  | 'tries'
+  | 'retention'
+  | 'dlq_retention'
+  | 'delay'
+  | 'fifo'
+  | 'reserved'
+  | 'max_concurrency'
+  | 'readers'
+  | 'acks_late'
+  | 'rejects_lost'
+  | 'tolerance'
+  | 'poll_records'
+  | 'removes_failed'
+  | 'durable'
+  | 'auto_delete'
+  | 'expires';
 
 /** How serious a diagnostic is, in ascending order. */
 export type Severity = 'note' | 'warning' | 'error';
-
-/** Where a value comes from. */
-export type Source = { line: number } | 'default' | { elsewhere: string } | 'nowhere';
 
 /** One step of a trace. */
 export type Step = {
@@ -567,16 +389,4 @@ export type TextEdit = {
   location: Location;
   /** The new text. */
   replacement: string;
-};
-
-/** An adjustable setting: an answer with its ID overrides the value. */
-export type Turn = {
-  /** The ID to pass to [`Answers::give`](crate::Answers::give). */
-  id: string;
-  /** The setting. */
-  name: Name;
-  /** The current value: seconds, or a count. */
-  value: number;
-  /** The largest valid value. */
-  most: number;
 };
