@@ -16,7 +16,7 @@ pub(crate) const TEACHING_CRATES: [&str; 7] =
 pub(crate) const MODEL_TESTS: &str = r"course\.spec\.ts th, phone|sizes\.spec";
 
 /// Those that a change in any group's page needs: every walk, the size limits, and the checks of the text.
-pub(crate) const PAGE_TESTS: &str = r"course\.spec|sizes\.spec|texts\.spec";
+pub(crate) const PAGE_TESTS: &str = r"course\.spec|stored-grades\.spec|sizes\.spec|texts\.spec";
 
 const GROUPS: [Group; 9] = [
     Group {
