@@ -54,6 +54,13 @@ fn a_rule_of_version_1_terms_reads_its_evidence_file() {
 }
 
 #[test]
+fn version_5_terms_name_the_outcome_column() {
+    let (_, report) =
+        run("triage cli/sqs.json --terms stored/terms/5/outcome-column.json --join cli/refunds.csv");
+    assert_eq!(report["joins"][0]["outcome_path"], "refunds.request_id");
+}
+
+#[test]
 fn the_term_letter_selects_a_message() {
     let line = "triage cli/two-queues.json --now 2026-03-14T12:00:00Z";
     let with_term = run(&format!("{line} --terms stored/terms/1/letter.json"));

@@ -24,6 +24,10 @@ pub(crate) enum ErrorKind {
     JoinFormat,
     JoinHeader,
     JoinRow,
+    JoinColumns,
+    StrayQuote,
+    SecondHeader,
+    NotUtf8,
     MangledId,
     IdCase,
     IdColumn,
@@ -53,11 +57,6 @@ impl Location {
     pub(crate) fn new(file: &str, line: Option<u32>) -> Self {
         Location { file: Some(file.to_owned()), line }
     }
-
-    pub(crate) fn at_offset(file: &str, text: &str, offset: usize) -> Self {
-        let breaks = text.bytes().take(offset).filter(|byte| *byte == b'\n').count();
-        Location::new(file, u32::try_from(breaks + 1).ok())
-    }
 }
 
 impl Error {
@@ -65,8 +64,9 @@ impl Error {
         Error { kind, detail: detail.into(), location: Location::default() }
     }
 
+    /// An error that already names its file keeps that location.
     pub(crate) fn at(self, location: Location) -> Self {
-        Error { location, ..self }
+        if self.location.file.is_some() { self } else { Error { location, ..self } }
     }
 
     /// A stable code, such as `not_a_duration`.
@@ -109,9 +109,13 @@ impl Error {
             }
             ErrorKind::UnknownColumn => ("no_such_column", "unknown column"),
             ErrorKind::UnknownField => ("no_such_field", "no message has this field"),
-            ErrorKind::JoinFormat => ("join_not_csv", "expected CSV in UTF-8 or UTF-16"),
+            ErrorKind::JoinFormat => ("join_not_csv", "expected CSV in UTF-8"),
             ErrorKind::JoinHeader => ("bad_join_header", "missing or invalid header row"),
             ErrorKind::JoinRow => ("bad_join_row", "unreadable evidence line"),
+            ErrorKind::JoinColumns => ("too_many_columns", "evidence file with more columns than the limit"),
+            ErrorKind::StrayQuote => ("stray_quote", "a quote hides the rows after this evidence line"),
+            ErrorKind::SecondHeader => ("second_header", "another header on this evidence line"),
+            ErrorKind::NotUtf8 => ("not_utf8", "text in another encoding than UTF-8 on this line"),
             ErrorKind::MangledId => ("mangled_id", "ID changed by a spreadsheet"),
             ErrorKind::IdCase => ("id_case_differs", "ID matches a message only if case is ignored"),
             ErrorKind::IdColumn => ("bad_id_column", "not a column of an evidence file"),

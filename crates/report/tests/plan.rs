@@ -80,12 +80,12 @@ fn a_plan_has_exact_bodies_and_ids_under_generated_names() {
     // The hash of `{}`, a line break and the key, since the body has only that key and a per-publish time.
     let content = "dfdec8a1429d8adcf3d9d7c872b6e336e8381fe40abadfb2e0b14718f3f4d962";
     let expected = json!({
-        "format": "dlq-lab-redrive-plan", "version": 1, "created_at": "2026-03-14T12:00:00Z",
+        "format": "dlq-lab-redrive-plan", "version": 4, "created_at": "2026-03-14T12:00:00Z",
         "messages": [{
             "number": 1, "broker": "sqs", "message_id": "../m-1", "operation_id": "../user@example.com", "sha256": sha256,
             "body": "bodies/000001.bin", "source": ARN, "deadline": "2026-03-17T09:00:00Z", "redrives": 0,
             "fingerprint": null, "size": files["bodies/000001.bin"].len(),
-            "content_sha256": content, "key": "../user@example.com",
+            "content_sha256": content, "key": "../user@example.com", "hold_copies": true,
         }],
         "held": [
             {

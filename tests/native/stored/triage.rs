@@ -1,7 +1,7 @@
 //! Triage gives the same result for each stored export, with the terms and the ledger that were stored with it.
 
 use intake::Cause::{AlreadyRedriven, Duplicate, EffectUnknown, Expired, NotFixed, Other, Redrive};
-use intake::{Cause, Input, Join, Ledger, Options, Row, Terms};
+use intake::{Analysis, Cause, HOLD_COPIES, Input, Join, Ledger, Options, Row, Terms};
 use std::fs;
 use std::path::Path;
 
@@ -78,6 +78,10 @@ fn read(file: &str) -> Vec<u8> {
     fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("stored").join(file)).expect(file)
 }
 
+fn causes_of(analysis: &Analysis<'_>) -> Vec<Cause> {
+    analysis.rows().iter().map(Row::cause).collect()
+}
+
 #[test]
 fn stored_terms_and_ledgers_give_the_same_causes() {
     for Sample { export, terms, ledger, evidence, causes } in samples() {
@@ -90,7 +94,16 @@ fn stored_terms_and_ledgers_give_the_same_causes() {
         }
         let bytes = read(&export);
         let inputs = [Input::new(&export, &bytes)];
-        let analysis = intake::analyze(&inputs, &options).expect(&export);
-        assert_eq!(analysis.rows().iter().map(Row::cause).collect::<Vec<_>>(), causes, "{export}");
+        let by_default = intake::analyze(&inputs, &options).expect(&export);
+        if causes_of(&by_default) == causes {
+            continue;
+        }
+        // Terms that say nothing about possible copies now hold them. The notice names the term that releases them.
+        assert!(by_default.overview().notices.iter().any(|it| it.code == "equal_payloads"), "{export}");
+        let is_held_or_same = |(now, stored): (Cause, &Cause)| now == *stored || *stored == Redrive;
+        assert!(causes_of(&by_default).into_iter().zip(causes).all(is_held_or_same), "{export}");
+        assert_eq!(options.terms.get(HOLD_COPIES), None, "{export}");
+        options.terms.set(HOLD_COPIES, "no").unwrap();
+        assert_eq!(causes_of(&intake::analyze(&inputs, &options).expect(&export)), causes, "{export}");
     }
 }

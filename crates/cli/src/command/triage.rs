@@ -154,7 +154,7 @@ fn options(arguments: &mut Arguments, context: &Context<'_>) -> Result<(Options,
         });
     }
     // Fail before waiting for standard input.
-    options.validate().map_err(invalid)?;
+    options.validate().map_err(|error| diagnostic(&error, file.iter().chain(&evidence), context))?;
     if let Some(path) = options.terms.get("ledger") {
         let file = context.read_file(path)?;
         options.ledger =

@@ -47,8 +47,8 @@ fn a_group_lists_the_attributes_of_sns_and_a_rule_can_select_by_them() {
     let text = report(&export, "", &json!({}));
     assert!(text.contains("Body.MessageAttributes.action.Value: capture (2), refund (1)"), "{text}");
 
-    let terms =
-        json!({"rules": [{"where": {"Body.MessageAttributes.action.Value": "refund"}, "effect": "none"}]});
+    let rules = json!([{"where": {"Body.MessageAttributes.action.Value": "refund"}, "effect": "none"}]);
+    let terms = json!({"hold-copies": false, "rules": rules});
     assert_eq!(sent(&export, "Body.MessageId", &terms, &[]), [3]);
 }
 

@@ -35,9 +35,16 @@ pub(super) fn with_files(records: &[Value], line: &str, terms: &Value, ledger: &
     let mut events = vec![json!({"format": "dlq-lab-redrive-ledger", "version": 1})];
     for (entry, event) in ledger.iter().flat_map(|it| [(it, "intent"), (it, "sent")]) {
         let mut line = json!({"event": event, "redrive": 1, "at": "2026-03-14T12:30:00Z"});
-        for key in
-            ["operation_id", "sha256", "payload_sha256", "content_sha256", "untraced_sha256", "kind", "key"]
-        {
+        for key in [
+            "message_id",
+            "operation_id",
+            "sha256",
+            "payload_sha256",
+            "content_sha256",
+            "untraced_sha256",
+            "kind",
+            "key",
+        ] {
             line[key] = entry[key].clone();
         }
         events.push(line);
@@ -216,7 +223,11 @@ fn a_message_with_a_key_is_compared_with_sends_that_had_none() {
 #[test]
 fn released_terms_and_ledger_entries_match_only_an_identical_payload() {
     let export = [0, 1, 2].map(|at| sns(at, "orders", &order("o-1", at / 2), &[]));
-    assert_eq!(sent(&export, "Body.MessageId", &json!({"one-per-payload": true}), &[]), [1, 3]);
+    assert_eq!(sent(&export, "Body.MessageId", &json!({"one-per-payload": true}), &[]), [1]);
+    assert_eq!(
+        sent(&export, "Body.MessageId", &json!({"one-per-payload": true, "hold-copies": false}), &[]),
+        [1, 3]
+    );
     let mut older = plan(&export[..1], "Body.MessageId", &json!({}), &[]).0;
     for key in ["content_sha256", "kind"] {
         older[0].as_object_mut().unwrap().remove(key).unwrap();

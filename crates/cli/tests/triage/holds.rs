@@ -42,7 +42,7 @@ fn an_operation_that_went_to_another_queue_needs_independent_effects() {
     triage(line).assert_prints(1, &["Open questions", "--independent-queues"]);
     triage(&format!("{line} --independent-queues=no")).assert_prints(1, &["Archive all but one copy"]);
     let plan = manifest(&format!("{line} --independent-queues"));
-    assert_eq!(plan["version"], 2);
+    assert_eq!(plan["version"], 4);
     assert_eq!(plan["messages"][0]["independent_queues"], true);
     assert_eq!(plan["messages"][0]["redrives"], 0);
 }
@@ -52,7 +52,7 @@ fn each_message_is_planned_for_its_own_source_queue() {
     for file in ["two-origins.json", "expired-origins.json"] {
         let plan = manifest(&format!("{file} {ALL_OP}"));
         assert_eq!([0, 1].map(|at| &plan["messages"][at]["source"]), ["invoices", "emails"], "{file}");
-        assert_eq!(plan["version"], 1);
+        assert_eq!(plan["version"], 4);
     }
     let plan = manifest(&format!("masstransit.json {ALL} --operation properties.message_id"));
     assert_eq!(["broker", "source"].map(|key| &plan["messages"][0][key]), ["rabbitmq", "bills"]);

@@ -91,7 +91,7 @@ fn the_right_operations_are_redriven_and_the_note_lists_the_rest() {
 #[test]
 fn other_paths_regroup_without_changing_a_decision() {
     let report = decide("--by body.city --by schema --created body.created_at --json", &[]).json();
-    assert_eq!(report["groups"].as_array().unwrap().len(), 6);
+    assert_eq!(report["groups"].as_array().unwrap().len(), 15);
     assert_eq!(report["redrive"], 170);
     decide("--by body.operation_id", &[]).assert_prints(1, &["Groups not shown"]);
 }

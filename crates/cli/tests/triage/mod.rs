@@ -4,7 +4,9 @@
 
 mod agent_runs;
 mod attributes;
+mod charges;
 mod copies;
+mod default_copies;
 mod differences;
 mod holds;
 mod incident;
@@ -14,9 +16,11 @@ mod operation_ids;
 mod possible_copies;
 mod regressions;
 mod rule_spelling;
+mod saved_files;
 mod sent_ids;
 mod several_keys;
 mod trace_attributes;
+mod unread_rows;
 
 use serde_json::Value;
 use std::path::{Path, PathBuf};

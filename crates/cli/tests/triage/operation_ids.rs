@@ -55,7 +55,7 @@ fn a_field_that_few_messages_have_is_not_suggested() {
 }
 
 #[test]
-fn equal_payloads_under_a_per_publish_id_are_warned_of_and_not_held() {
+fn equal_payloads_under_a_per_publish_id_are_listed_and_sent_once() {
     type Publish = fn(usize, &Value) -> Value;
     let envelopes: [(&str, Publish); 4] = [
         ("Body.MessageId", |at, order| {
@@ -76,7 +76,7 @@ fn equal_payloads_under_a_per_publish_id_are_warned_of_and_not_held() {
     for (path, publish) in envelopes {
         let export = |orders: [u8; 3]| (0..3).map(move |at| publish(at, &json!({"order": orders[at]})));
         let (line, warning) = (format!("{ALL} --operation {path}"), "equal payloads: #1 = #3.");
-        triage(export([1, 2, 1]), &line).assert_prints(0, &["3 can be redriven", warning]);
+        triage(export([1, 2, 1]), &line).assert_prints(1, &["2 can be redriven", warning]);
         triage(export([1, 2, 1]), "").assert_prints(1, &[path, warning]);
         assert!(!triage(export([1, 2, 3]), &line).stdout.contains("equal payloads"), "{path}");
     }
@@ -92,7 +92,7 @@ fn a_notification_in_a_lambda_event_is_compared_by_its_message() {
         json!({"MessageId": format!("m-{at}"), "Body": event.to_string(), "MessageAttributes": attributes})
     });
     triage(export, &format!("{ALL} --operation body.Records[0].Sns.MessageId"))
-        .assert_prints(0, &["3 can be redriven", "equal payloads: #1 = #3."]);
+        .assert_prints(1, &["2 can be redriven", "equal payloads: #1 = #3."]);
 }
 
 type Headers = fn(&str, &str) -> Value;
@@ -166,7 +166,7 @@ fn json_payloads_are_compared_by_value_and_others_by_their_bytes() {
             let run = triage(export, &format!("{ALL} --operation {path}"));
             assert_eq!(
                 (run.status, run.stdout.contains("equal payloads")),
-                (0, is_equal),
+                (i32::from(is_equal), is_equal),
                 "{path} {payloads:?}"
             );
         }

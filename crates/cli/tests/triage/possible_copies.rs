@@ -71,8 +71,10 @@ fn a_message_that_is_held_without_the_term_is_still_a_duplicate() {
     let terms = json!({"hold-copies": true});
     let twice = [0, 1].map(|at| sqs(at, &json!({"operation_id": "pay-1"})));
     let earlier = plan(&twice, "body.operation_id", &terms, &[]).0;
-    for (ledger, claim) in [(&[][..], "would duplicate it"), (&earlier, "already redriven")] {
-        let [text, ..] = reports(&twice, "body.operation_id", &terms, ledger);
+    for (export, ledger, claim) in
+        [(&twice[..], &[][..], "would duplicate it"), (&twice[..1], &earlier, "already redriven")]
+    {
+        let [text, ..] = reports(export, "body.operation_id", &terms, ledger);
         assert!(text.contains(claim) && !text.contains("may be a copy"), "{text}");
     }
 

@@ -28,7 +28,7 @@ fn an_operation_in_the_ledger_is_held_as_already_redriven() {
         triage(&format!(
             "ledger-hit-told-as-age.json --ledger ledger-hit-told-as-age.ledger --format {format}"
         ))
-        .assert_prints(1, &["already redriven"]);
+        .assert_prints(1, &["a copy of a message that was redriven"]);
     }
 }
 

@@ -9,6 +9,7 @@ use crate::decide::labels::kind;
 use crate::decide::results::Results;
 use crate::evidence::leaves::{self, Leaves, SNS_ATTRIBUTES};
 use crate::evidence::options::Settings;
+use crate::read::json::Object;
 use crate::{Message, Row, Source, System};
 use std::collections::BTreeMap;
 
@@ -22,7 +23,7 @@ pub(crate) fn of(message: &Message, export: &str) -> Leaves {
     attributes
 }
 
-/// Splits the rows by their kind and attributes, and keeps the parts that have two or more.
+/// Splits the rows by their kind, message group and attributes, and keeps the parts that have two or more.
 ///
 /// A row whose attributes cannot all be read is like no other.
 pub(crate) fn split(
@@ -40,14 +41,22 @@ pub(crate) fn split(
         let Some((message, export)) = results.reread(row, sources, settings) else { continue };
         let attributes = of(&message, export);
         if !attributes.is_incomplete {
-            parts.entry(short_hash((kind(&message), attributes.values))).or_default().push(row);
+            let group = message_group(message.place.text_in(export));
+            parts.entry(short_hash((kind(&message), group, attributes.values))).or_default().push(row);
         }
     }
     parts.into_values().filter(|part| part.len() > 1).collect()
 }
 
-/// Whether this is a plain SQS message without `MessageAttributes`, which a Lambda event calls `messageAttributes`.
+/// An SQS record's `MessageGroupId`. On a fair queue, it names the tenant.
+fn message_group(record: &str) -> Option<String> {
+    Object::of(record, "")?
+        .members()
+        .find_map(|(_, node)| Some(node.object("")?.value("MessageGroupId")?.into_owned()))
+}
+
+/// Whether this is a plain SQS message without a message group or `MessageAttributes`, which a Lambda event calls `messageAttributes`.
 fn has_only_a_body(row: &Row, sources: &[Source<'_>]) -> bool {
     let record = row.place.text_in(sources[row.input()].export.text());
-    row.system() == System::Sqs && !record.contains("essageAttributes")
+    row.system() == System::Sqs && !record.contains("MessageGroupId") && !record.contains("essageAttributes")
 }

@@ -73,6 +73,8 @@ impl Cause {
             Reason::NotFixed => Cause::NotFixed,
             Reason::EffectUnknown
             | Reason::EffectNotKnown
+            | Reason::UnreadRow
+            | Reason::SimilarRowId
             | Reason::CopyEffectUnknown
             | Reason::RedrivePending
             | Reason::MayHaveRun

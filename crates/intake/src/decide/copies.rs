@@ -14,7 +14,7 @@ pub(crate) struct Copies {
     pub(crate) at_one_consumer: Vec<Vec<usize>>,
     /// The messages whose operation also failed at another consumer. They need the statement that their effects are independent.
     pub(crate) at_several_consumers: Vec<usize>,
-    /// Each set that a term says is one operation. Its IDs and bodies may differ.
+    /// Each set of possible copies that is held as one operation. Its IDs and bodies may differ.
     pub(crate) by_terms: Vec<Vec<usize>>,
     /// The positions in `at_one_consumer` of the sets that a term decides instead. Their different bodies are no conflict.
     pub(crate) left_to_terms: BTreeSet<usize>,
@@ -57,7 +57,7 @@ impl Copies {
     }
 
     /// Adds the sets that the terms say are one operation each.
-    pub(crate) fn add_held_sets(&mut self, sets: &[EqualPayloads], messages: &[&Fingerprint]) {
+    pub(crate) fn add_confirmed_sets(&mut self, sets: &[EqualPayloads], messages: &[&Fingerprint]) {
         let mut places = BTreeMap::new();
         for (number, set) in sets.iter().enumerate() {
             places

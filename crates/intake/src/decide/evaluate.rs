@@ -66,7 +66,7 @@ pub(crate) fn evaluate(
         copy_of: history.possible_original.map(|it| Box::new((it.operation.clone(), it.at))),
         is_assumed_copy: history.is_assumed_copy(),
         holds_copies: history.holds_copies,
-        checks_copies: history.can_script_check_copies(subject),
+        checks_copies: subject.purpose == Purpose::Report && history.can_script_check_copies(subject),
         exact_payload: history.exact_payload,
     }
 }

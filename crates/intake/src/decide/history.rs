@@ -35,9 +35,11 @@ pub(super) struct History<'l> {
     is_ledger_incomplete: bool,
     /// The redrive that produced this message, if one did.
     pub(super) lineage: Option<Lineage<'l>>,
-    /// The first send to its queue that it may be a copy of. That holds the message only if a term says so.
+    /// The first send to its queue that it may be a copy of. That holds the message unless a term says otherwise.
     pub(super) possible_original: Option<&'l Attempt>,
-    /// Whether the term `hold-copies` covers it.
+    /// Whether the ledger has this very message, or the one that it came back from.
+    is_in_ledger: bool,
+    /// Whether it is held if it may be a copy.
     pub(super) holds_copies: bool,
     pub(super) exact_payload: ExactPayload,
 }
@@ -63,7 +65,13 @@ impl<'l> History<'l> {
             history.is_ledger_incomplete = ledger.is_incomplete;
             history.has_similar_id = history.entry.is_none() && has_similar_id(subject, ledger);
         }
-        History { holds_copies: holds_copies(subject), exact_payload: older.payload, ..history }
+        // Only a statement can turn a conflict into a copy.
+        let stays_conflict = history.was_sent_with_other_body && !subject.scope.confirms_copies;
+        History {
+            holds_copies: !stays_conflict && holds_copies(subject),
+            exact_payload: older.payload,
+            ..history
+        }
     }
 
     /// From a ledger that `redrive.py` wrote, which has each send.
@@ -76,6 +84,7 @@ impl<'l> History<'l> {
             was_sent_with_other_body: sends.was_sent_with_other_body,
             was_body_sent_under_other_id: sends.was_body_sent_under_other_id,
             lineage: sends.lineage(),
+            is_in_ledger: sends.is_message_that_we_sent(),
             ..History::default()
         }
     }
@@ -89,7 +98,9 @@ impl<'l> History<'l> {
             (None, None) => None,
         };
         let is_leftover = entry.is_some_and(|entry| predates_last_redrive(message, subject.policy, entry));
-        History { entry, is_leftover, ..History::default() }
+        // An operation ID does not say which of its messages was sent.
+        let is_in_ledger = entry.is_some() && subject.operation_id().is_none();
+        History { entry, is_leftover, is_in_ledger, ..History::default() }
     }
 
     /// Whether the message is what its operation's latest redrive sent, and has failed again.
@@ -97,15 +108,15 @@ impl<'l> History<'l> {
         self.lineage.is_some() && !self.is_leftover
     }
 
-    /// Whether a term says to hold the message as a copy of an earlier send.
+    /// Whether the message is held as a copy of an earlier send.
     fn is_held_as_copy(&self) -> bool {
         let by_hold_copies = self.holds_copies && self.possible_original.is_some();
         by_hold_copies || self.exact_payload.is_held_by_ledger
     }
 
-    /// Whether it is already redriven only according to such a term.
+    /// Whether it is already redriven only if it is a copy of the message that was sent.
     pub(super) fn is_assumed_copy(&self) -> bool {
-        self.is_held_as_copy() && !self.is_leftover
+        (self.is_held_as_copy() || self.is_leftover) && !self.is_in_ledger
     }
 
     /// Why the ledger leaves the message's redrive count unknown; `None` if it does not.
@@ -167,7 +178,7 @@ fn has_similar_id(subject: &Subject<'_>, ledger: &Ledger) -> bool {
     subject.operation_id().is_some_and(|id| ledger.has_similar(id, subject.message))
 }
 
-/// Whether the term `hold-copies` is set, and `not-copies` does not name the message.
+/// Whether the term `hold-copies` is not false, and `not-copies` does not name the message.
 fn holds_copies(subject: &Subject<'_>) -> bool {
     let Some(exceptions) = &subject.scope.hold_copies_except else { return false };
     if exceptions.is_empty() {

@@ -1,6 +1,6 @@
-//! Which holds rest only on the term `hold-copies` or `one-per-payload`, or on a message with other attributes.
+//! Which holds rest only on a likeness to another message, in the export or in the ledger.
 //!
-//! An operator sets those terms also when they do not know, and an attribute can tell a refund from its capture. Such a message
+//! Possible copies are held also when nobody knows, and an attribute can tell a refund from its capture. Such a message
 //! may be a real payment, so no report may call it a duplicate, although its cause and reason have a duplicate's codes.
 
 use crate::decide::siblings::Sibling;

@@ -22,6 +22,21 @@ pub struct EqualPayloads {
     pub(crate) variants: Vec<Variant>,
 }
 
+/// The sets of which only one message is sent.
+#[derive(Debug, Default)]
+pub(crate) struct HeldSets {
+    /// Those that a term says are one operation.
+    pub(crate) confirmed: Vec<EqualPayloads>,
+    /// Those that nobody has answered for. A conflict within one stays a conflict.
+    pub(crate) unconfirmed: Vec<EqualPayloads>,
+}
+
+impl HeldSets {
+    pub(crate) fn all(&self) -> impl Iterator<Item = &EqualPayloads> {
+        self.confirmed.iter().chain(&self.unconfirmed)
+    }
+}
+
 /// A message that is compared. The hashes are short to save time: a collision in `content` would only cost a question.
 struct Publish {
     row: usize,

@@ -92,5 +92,7 @@ string_enum! {
         LedgerSameBody = "ledger_same_body",
         UnmatchedInput = "unmatched_input",
         YoungSinceDeadLettered = "young_since_dead_lettered",
+        UnreadRow = "unread_row",
+        SimilarRowId = "similar_row_id",
     }
 }

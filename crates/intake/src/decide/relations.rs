@@ -5,7 +5,7 @@ use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::BatchEvidence;
 use crate::decide::intern::Interner;
 use crate::decide::possible_copy::Relation;
-use crate::decide::publishes::EqualPayloads;
+use crate::decide::publishes::HeldSets;
 use crate::decide::row::Profile;
 use crate::decide::siblings::{BatchContext, compare};
 use crate::{Reason, Row};
@@ -35,25 +35,26 @@ impl ByRow {
 }
 
 impl Relations {
-    /// `fingerprints` has that of each row. `held_sets` are the sets whose copies the terms hold.
+    /// `fingerprints` has that of each row. `held` are the sets whose copies are held.
     pub(super) fn find(
         rows: &[Row],
         fingerprints: &[&Fingerprint],
-        held_sets: &[EqualPayloads],
-        has_effect_rules: bool,
+        held: &HeldSets,
+        has_own_effects: bool,
         split_by_attributes: &dyn Fn(&[usize]) -> Vec<Vec<usize>>,
     ) -> Self {
         let by_row = |copies: &Copies| ByRow {
             contexts: compare(fingerprints, copies),
-            side_effects: evidence_of_copies(rows, copies, has_effect_rules),
+            side_effects: evidence_of_copies(rows, copies, has_own_effects),
         };
         let mut copies = Copies::find(fingerprints);
         let certain = match copies.with_equal_attributes(fingerprints, split_by_attributes) {
             Some(fewer) => Some(by_row(&fewer)),
-            None if held_sets.is_empty() => None,
+            None if held.all().next().is_none() => None,
             None => Some(by_row(&copies)),
         };
-        copies.add_held_sets(held_sets, fingerprints);
+        copies.add_confirmed_sets(&held.confirmed, fingerprints);
+        copies.by_terms.extend(held.unconfirmed.iter().map(|set| set.rows.clone()));
         let applied = by_row(&copies);
 
         let mut in_other_queue = vec![false; rows.len()];
@@ -93,16 +94,18 @@ impl Relations {
 }
 
 /// For each row, the worst evidence of a side effect among its operation's copies, since any copy may have caused it.
-fn evidence_of_copies(rows: &[Row], copies: &Copies, has_effect_rules: bool) -> Vec<Option<Reason>> {
+fn evidence_of_copies(rows: &[Row], copies: &Copies, has_own_effects: bool) -> Vec<Option<Reason>> {
     let own = |row: &Row| match row.reason(Gate::KnownEffect)? {
         Reason::EffectHappened | Reason::PartlyDone => Some(Reason::CopyTookEffect),
         Reason::EffectNotKnown
+        | Reason::UnreadRow
+        | Reason::SimilarRowId
         | Reason::MayHaveRun
         | Reason::RedrivePending
         | Reason::ConflictingRows
         | Reason::ConflictingRules => Some(Reason::CopyEffectUnknown),
-        // Without effect rules, the statement about the first copy covers the whole operation.
-        Reason::EffectUnknown | Reason::NoResult => has_effect_rules.then_some(Reason::CopyEffectUnknown),
+        // Without effect rules or evidence rows, the statement about the first copy covers the whole operation.
+        Reason::EffectUnknown | Reason::NoResult => has_own_effects.then_some(Reason::CopyEffectUnknown),
         _ => None,
     };
     let mut evidence: Vec<_> = rows.iter().map(own).collect();

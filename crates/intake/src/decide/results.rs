@@ -9,7 +9,7 @@ use crate::decide::intern::Interner;
 use crate::decide::misspelled::Misspelled;
 use crate::decide::older::variants::held_part;
 use crate::decide::possible_copy::Assumed;
-use crate::decide::publishes::{EqualPayloads, Publishes};
+use crate::decide::publishes::{EqualPayloads, HeldSets, Publishes};
 use crate::decide::question::GateState;
 use crate::decide::relations::Relations;
 use crate::decide::row::Profile;
@@ -17,7 +17,7 @@ use crate::decide::siblings::BatchContext;
 use crate::decide::subject::{Purpose, Subject};
 use crate::decide::suggestion::CandidateStats;
 use crate::error::{Error, ErrorKind};
-use crate::evidence::join::JoinTally;
+use crate::evidence::join_tally::JoinTally;
 use crate::evidence::options::Settings;
 use crate::evidence::path::{Field, Fields, Path, Target, body_paths, queue};
 use crate::evidence::scope::Scope;
@@ -29,6 +29,7 @@ use crate::{
     Unreadable, Verdict, WarningCode,
 };
 use std::collections::BTreeMap;
+use std::iter::zip;
 use std::ops::Range;
 
 /// How many messages are read between two progress reports.
@@ -61,8 +62,7 @@ pub(crate) struct Results {
     /// When the broker deletes each row's message, or `i64::MAX` if unknown. The list ends at the last known time.
     pub(crate) deletions: Vec<i64>,
     pub(crate) equal_payloads: Vec<EqualPayloads>,
-    /// The sets whose copies the terms hold.
-    pub(crate) held_sets: Vec<EqualPayloads>,
+    pub(crate) held_sets: HeldSets,
     /// The sets of copies in which a side effect is unknown.
     pub(crate) doubtful_sets: Vec<Vec<usize>>,
 }
@@ -151,7 +151,7 @@ struct Pass<'a> {
     /// Whether any message so far has a value at the operation ID path.
     has_operation: bool,
     publishes: Publishes,
-    /// For each row, whether the term `hold-copies` covers it.
+    /// For each row, whether it is held if it may be a copy.
     holds_copies: Vec<bool>,
     spelling_check: SpellingCheck<'a>,
     misspelled: Misspelled,
@@ -164,8 +164,10 @@ impl<'a> Pass<'a> {
             strings: Interner::default(),
             profiles: Interner::default(),
             scopes: BTreeMap::new(),
-            grouper: Grouper::new(&settings.by, &settings.joins, settings.masks_errors),
-            joins: settings.joins.iter().map(JoinTally::new).collect(),
+            grouper: Grouper::new(settings),
+            joins: zip(&settings.joins, &settings.outcomes)
+                .map(|(join, it)| JoinTally::new(join, &it.text))
+                .collect(),
             error_columns: settings
                 .joins
                 .iter()
@@ -306,18 +308,19 @@ impl<'a> Pass<'a> {
         }
         let [alike, identical] = self.publishes.sets(&fingerprints);
         results.equal_payloads = alike;
-        results.held_sets = if rules.blanket.hold_copies_except.is_some() {
-            let is_named = |row: usize| !self.holds_copies[row];
-            results.equal_payloads.iter().filter_map(|set| held_part(set, &is_named)).collect()
+        let is_named = |row: usize| !self.holds_copies[row];
+        let held = results.equal_payloads.iter().filter_map(|set| held_part(set, &is_named)).collect();
+        results.held_sets = if rules.blanket.confirms_copies {
+            HeldSets { confirmed: held, unconfirmed: Vec::new() }
         } else {
-            identical
+            HeldSets { confirmed: identical, unconfirmed: held }
         };
         let split = |set: &[usize]| attributes::split(set, &results, sources, self.settings);
         let relations = Relations::find(
             &results.rows,
             &fingerprints,
             &results.held_sets,
-            rules.has_effect_rules(),
+            rules.has_effect_rules() || !self.settings.joins.is_empty(),
             &split,
         );
         relations.apply(&mut results.rows, !results.unconfirmed.is_empty(), &mut self.profiles);

@@ -100,7 +100,7 @@ impl<'l, 'm> Sends<'l, 'm> {
     }
 
     /// Is this a message that we sent, or the copy of one that failed again?
-    fn is_message_that_we_sent(&self) -> bool {
+    pub(super) fn is_message_that_we_sent(&self) -> bool {
         self.sent_as.is_some() || self.came_back_from.is_some()
     }
 

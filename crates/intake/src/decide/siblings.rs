@@ -40,6 +40,7 @@ impl Sibling {
         let is_own_reason_more_urgent = matches!(
             own,
             Reason::EffectHappened
+                | Reason::HasResult
                 | Reason::ConflictingRows
                 | Reason::ConflictingRules
                 | Reason::RedrivePending

@@ -49,10 +49,10 @@ pub struct Verdict {
     /// The other operation ID under which a copy may have been redriven to the same queue, and when.
     #[serde(skip)]
     pub(crate) copy_of: Option<Box<(String, i64)>>,
-    /// Whether only a term makes it a copy of that send.
+    /// Whether it only may be a copy of a message that was sent.
     #[serde(skip)]
     pub(crate) is_assumed_copy: bool,
-    /// Whether the term `hold-copies` covers the message.
+    /// Whether the message is held if it may be a copy.
     #[serde(skip)]
     pub(crate) holds_copies: bool,
     /// Whether the script must also look for a copy before it sends.

@@ -1,6 +1,7 @@
 //! Chooses the column of each evidence file that has the export's IDs.
 
 use crate::evidence::options::Settings;
+use crate::evidence::similar_id::{is_plain, plain_forms};
 use crate::{Error, Notice, Options, Source};
 use std::hash::{DefaultHasher, Hasher as _};
 
@@ -47,8 +48,11 @@ pub(crate) fn settings(options: &Options, sources: &[Source<'_>]) -> Result<Sett
     Ok(Settings { notices, ..settings })
 }
 
-/// Hashes an ID, ignoring case and leading zeros, so that a column of rewritten IDs is found and then reported.
+/// Hashes an ID, ignoring case, leading zeros and formatting, so that a column of rewritten IDs is found and then reported.
 fn hash(id: &str) -> u64 {
+    let forms = plain_forms(id);
+    // Of `1000` and `1` for `1,000`, the first is the likelier.
+    let id = forms.iter().find(|form| is_plain(form)).or(forms.first()).map_or(id, String::as_str);
     let mut hasher = DefaultHasher::new();
     hasher.write(id.trim().trim_start_matches('0').to_ascii_lowercase().as_bytes());
     hasher.finish()

@@ -32,13 +32,15 @@ impl Line {
     }
 
     fn names_an_id(&self) -> bool {
-        self.cells.iter().any(|cell| {
-            let word = cell.rsplit([' ', '_', '-', '.']).next().unwrap_or_default();
-            word.ends_with("Id") || word.ends_with("ID") && word.contains(char::is_lowercase) || {
-                ID_WORDS.iter().any(|it| it.eq_ignore_ascii_case(word))
-            }
-        })
+        self.cells.iter().any(|cell| names_an_id(cell))
     }
+}
+
+/// Whether a cell reads like the heading of an ID column.
+pub(super) fn names_an_id(cell: &str) -> bool {
+    let word = cell.rsplit([' ', '_', '-', '.']).next().unwrap_or_default();
+    let is_camel_case = word.ends_with("Id") || word.ends_with("ID") && word.contains(char::is_lowercase);
+    is_camel_case || ID_WORDS.iter().any(|it| it.eq_ignore_ascii_case(word))
 }
 
 impl Layout {

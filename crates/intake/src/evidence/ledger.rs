@@ -6,6 +6,7 @@ use crate::error::{Error, ErrorKind, Location};
 use crate::evidence::ledger_events::{self, Attempt, Attempts, ParseError, State};
 use crate::evidence::ledger_line::LineParser;
 use crate::evidence::similar_id::{SimilarIds, is_scientific};
+use crate::evidence::text::{is_damaged, not_utf8, partly_decoded};
 use crate::read::message::Message;
 use scanner::Input;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -159,7 +160,7 @@ impl Ledger {
         )
     }
 
-    /// Decodes and reads a ledger file, in the format of [`Ledger::read`].
+    /// Decodes and reads a ledger file, in the format of [`Ledger::read`]. The unused columns of a CSV may be in another encoding.
     ///
     /// # Errors
     /// At the first unreadable line, or when the version is unsupported.
@@ -174,13 +175,18 @@ impl Ledger {
                 error.at(Location::new(input.name, Some(line)))
             });
         }
+        let (text, _) = partly_decoded(input.bytes);
         let (ledger, bad) = Ledger::from_csv(&text);
         if let Some((id, line)) = &ledger.mangled {
             return Err(Error::new(ErrorKind::MangledId, id).at(Location::new(input.name, Some(*line))));
         }
-        bad.first().map_or(Ok(ledger), |BadLine { line }| {
-            Err(Error::new(ErrorKind::Ledger, line.to_string()).at(Location::new(input.name, Some(*line))))
-        })
+        let Some(&BadLine { line }) = bad.first() else { return Ok(ledger) };
+        if numbered_lines(&text)
+            .any(|(number, text)| number == line && (is_damaged(text) || text.contains('\0')))
+        {
+            return Err(not_utf8(input.name, line));
+        }
+        Err(Error::new(ErrorKind::Ledger, line.to_string()).at(Location::new(input.name, Some(line))))
     }
 
     /// The entry for an operation ID, if there is one.
@@ -198,7 +204,7 @@ impl Ledger {
         let message_id = message.broker_id.as_ref().map(|it| it.value.as_str());
         // A row number can equal an unrelated operation ID.
         let by_message = message_id.filter(|id| id.parse::<u64>().is_err()).and_then(|id| self.of(id));
-        by_message.is_some_and(|entry| entry.redrives > 0) || self.redriven.resembles(operation)
+        by_message.is_some_and(|entry| entry.redrives > 0) || self.redriven.find(operation).is_some()
     }
 
     /// Counts the entries that name one of these operations.

@@ -4,6 +4,7 @@
 //! entries after it. An ambiguous line counts under each interpretation, because a missed entry allows a second redrive.
 
 use crate::evidence::ledger::Entry;
+use crate::evidence::text::is_damaged;
 use crate::read::time::read_time;
 use csv::{Position, Reader, ReaderBuilder, StringRecord};
 use std::io::{Cursor, SeekFrom};
@@ -77,8 +78,8 @@ impl LineParser {
         }
         let is_comment = line.starts_with('#');
         let is_unclosed = line.starts_with('"') && line.matches('"').count() % 2 == 1;
-        // An ID in the wrong encoding, or with terminal colour codes, would never match.
-        if is_unclosed || line.contains(['\0', '\u{1b}', '\u{fffd}']) {
+        // An ID with terminal color codes, or in UTF-16 without a byte order mark, would never match.
+        if is_unclosed || line.contains(['\0', '\u{1b}']) {
             return is_comment.then(Vec::new);
         }
         let rows = self.split(line);
@@ -108,6 +109,10 @@ impl LineParser {
             if let Some((id, rest)) = unquoted.filter(|(id, _)| !id.starts_with('"') || id.ends_with('"')) {
                 positional(id, rest);
             }
+        }
+        // Nor would one in another encoding.
+        if found.iter().any(|(id, _)| is_damaged(id)) {
+            found.clear();
         }
         (is_comment || !found.is_empty()).then_some(found)
     }

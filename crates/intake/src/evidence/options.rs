@@ -2,6 +2,7 @@
 
 use crate::decide::identity::candidate_at;
 use crate::error::{Error, ErrorKind};
+use crate::evidence::outcome;
 use crate::evidence::path::{Field, Fields, HAS_ROW, Path, Target};
 use crate::evidence::scope::{RuleSet, Scope};
 use crate::read::local_time::Readings;
@@ -51,6 +52,8 @@ pub(crate) struct Settings {
     pub(crate) selected: Option<u32>,
     pub(crate) terms: Terms,
     pub(crate) joins: Vec<Join>,
+    /// The outcome column of each evidence file.
+    pub(crate) outcomes: Vec<Path>,
     pub(crate) by: Vec<Path>,
     pub(crate) masks_errors: bool,
     pub(crate) rules: RuleSet,
@@ -98,6 +101,7 @@ impl Options {
             policy.operation.as_deref().map(|path| resolve(path, "operation")).transpose()?;
         Ok(Settings {
             rules: RuleSet::new(self, &joins, policy.now)?,
+            outcomes: outcome::paths(self, &joins)?,
             by: by.collect::<Result<_, _>>()?,
             masks_errors: self.masks_errors,
             terms: terms.clone(),
@@ -149,14 +153,23 @@ impl Settings {
         }
     }
 
-    /// Combines the statements of a message's rules (`shared`) with its own overrides, row conflicts and creation time.
+    /// Combines the statements of a message's rules (`shared`) with its own overrides, evidence rows and creation time.
     pub(crate) fn scope<'a>(&self, index: usize, fields: &Fields<'_>, shared: &'a Scope) -> Cow<'a, Scope> {
         let mut scope = Cow::Borrowed(shared);
         if let Some(own) = self.overrides.get(&index) {
             scope.to_mut().statement = own.clone().or(&shared.statement);
         }
-        if (0..self.joins.len()).any(|join| self.rules.rows_conflict(fields, join)) {
+        let any_file = |test: &dyn Fn(usize) -> bool| (0..self.joins.len()).any(test);
+        if any_file(&|join| self.rules.rows_conflict(fields, join)) {
             scope.to_mut().conflicts.insert(0, (Gate::KnownEffect, Reason::ConflictingRows));
+        }
+        if any_file(&|join| fields.has_only_similar_row(join)) {
+            scope.to_mut().conflicts.push((Gate::KnownEffect, Reason::SimilarRowId));
+        }
+        if scope.rules_out_effect()
+            && any_file(&|join| fields.has_row(join) && !shared.cleared_files.contains(&join))
+        {
+            scope.to_mut().has_unread_row = true;
         }
         if let Some(path) = &shared.created_path
             && let Field::Text(text) = fields.get(&path.value)

@@ -90,7 +90,23 @@ impl Path {
         Path { text: text.to_owned(), target }
     }
 
-    /// A path in the message or an evidence file. A column that its file lacks is an error.
+    pub(crate) fn of_column(text: &str, join: usize, column: usize) -> Self {
+        Path { text: text.to_owned(), target: Target::Column { join, column } }
+    }
+
+    pub(crate) fn has_row(join: usize, file: &Join) -> Self {
+        Path { text: format!("{HAS_ROW}.{}", file.name()), target: Target::HasRow { join } }
+    }
+
+    /// The index of the evidence file that the path reads, if it reads one.
+    pub(crate) fn join(&self) -> Option<usize> {
+        match self.target {
+            Target::HasRow { join } | Target::Column { join, .. } => Some(join),
+            _ => None,
+        }
+    }
+
+    /// A path in the message or an evidence file. A column that its file lacks, or that is in another encoding, is an error.
     pub(crate) fn resolve(text: &str, joins: &[Join]) -> Result<Self, Error> {
         let below = |root: &str| text.strip_prefix(root)?.strip_prefix('.');
         let joined = joins.iter().enumerate().find_map(|(join, file)| {
@@ -100,11 +116,17 @@ impl Path {
             Some(Target::Column { join, column: file.column(text)? })
         });
         match (joined, joins.iter().find(|file| below(file.name()).is_some())) {
-            (Some(target), _) => Ok(Path { text: text.to_owned(), target }),
-            (None, Some(file)) => Err(Error::new(
-                ErrorKind::UnknownColumn,
-                format!("{text} ({}: {})", file.file(), file.columns().join(", ")),
-            )),
+            (Some(target), _) => {
+                if let Target::Column { join, column } = target {
+                    joins[join].check_encoding(Some(column))?;
+                }
+                Ok(Path { text: text.to_owned(), target })
+            }
+            (None, Some(file)) => {
+                file.check_encoding(None)?;
+                let columns = file.columns().join(", ");
+                Err(Error::new(ErrorKind::UnknownColumn, format!("{text} ({}: {columns})", file.file())))
+            }
             (None, None) => Ok(Path::of_message(text)),
         }
     }
@@ -194,9 +216,7 @@ impl<'a> Fields<'a> {
                 Some(leaves::of_body(message).map_or(leaves::NOT_JSON.into(), |it| it.shape().into()))
             }
             Target::BodyHash => message.body().and_then(Body::digest).map(Cow::from),
-            Target::HasRow { join } => {
-                Some(if self.rows[join].iter().all(Range::is_empty) { "no" } else { "yes" }.into())
-            }
+            Target::HasRow { join } => Some(if self.has_row(join) { "yes" } else { "no" }.into()),
             Target::Column { join, column } => return self.cell(join, column),
             Target::Body => self.in_body(&path.text["body".len()..]),
             Target::Record => return self.in_record(&path.text),
@@ -210,13 +230,22 @@ impl<'a> Fields<'a> {
     }
 
     pub(crate) fn cell(&self, join: usize, column: usize) -> Field<'a> {
-        let mut cells =
-            self.rows[join].iter().cloned().flatten().map(|row| self.joins[join].cell(row, column));
-        match cells.next() {
+        let matched = self.rows[join].iter().filter(|rows| !rows.is_empty());
+        let mut values = matched.map(|rows| self.joins[join].value(rows, column));
+        match values.next() {
             None => Field::NoRow,
-            Some(first) if cells.all(|cell| cell == first) => Some(Cow::from(first)).into(),
+            Some(Some(first)) if values.all(|value| value == Some(first)) => Some(Cow::from(first)).into(),
             Some(_) => Field::Conflict,
         }
+    }
+
+    pub(crate) fn has_row(&self, join: usize) -> bool {
+        !self.rows[join].iter().all(Range::is_empty)
+    }
+
+    /// Whether an evidence file has no row for the message, but one whose ID may be a rewritten form of the message's.
+    pub(crate) fn has_only_similar_row(&self, join: usize) -> bool {
+        !self.has_row(join) && self.ids().into_iter().flatten().any(|id| self.joins[join].has_similar(id))
     }
 
     pub(crate) fn body(&self) -> Option<&Object<'a>> {

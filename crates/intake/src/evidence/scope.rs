@@ -3,6 +3,7 @@
 use crate::error::{Error, ErrorKind};
 use crate::evidence::join::fold_boolean;
 use crate::evidence::path::{Field, Fields, Path, Target};
+use crate::evidence::rule_index::RuleIndex;
 use crate::{Effect, Join, Options, Reason, Said, Statement};
 use lifecycle::Gate;
 use std::collections::BTreeSet;
@@ -10,6 +11,7 @@ use std::sync::Arc;
 
 /// The statements that apply to a message, and what the terms and rules add to them.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent statements")]
 pub(crate) struct Scope {
     pub(crate) statement: Statement,
     /// The stated side effect. Stating it also sets `statement.effect_known`.
@@ -18,6 +20,12 @@ pub(crate) struct Scope {
     pub(crate) one_per_payload: bool,
     /// If all messages that may be copies count as copies: the names of those that do not.
     pub(crate) hold_copies_except: Option<Arc<BTreeSet<String>>>,
+    /// Whether the user has stated that they are copies. Only that ends a conflict between two of them.
+    pub(crate) confirms_copies: bool,
+    /// The evidence files that a rule selects on, and by which it rules out a side effect.
+    pub(crate) cleared_files: BTreeSet<usize>,
+    /// Whether a side effect is ruled out without reading the message's row in some evidence file. That does not count.
+    pub(crate) has_unread_row: bool,
     pub(crate) created_path: Option<Said<Path>>,
     /// Whether `statement.created` was read at `created_path`.
     pub(crate) is_created_from_path: bool,
@@ -52,6 +60,7 @@ impl Scope {
             (Gate::RedriveBudget, conflicts(&mut own.redrives, other.redrives.as_ref())),
         ];
         self.counts_own_redrives |= rule.counts_own_redrives;
+        self.cleared_files.extend(&rule.cleared_files);
         let gates = results.into_iter().filter_map(|(gate, is_conflict)| is_conflict.then_some(gate));
         self.conflicts.extend(gates.map(|gate| (gate, Reason::ConflictingRules)));
     }
@@ -94,8 +103,16 @@ impl Scope {
             .filter(|_| self.conflict(Gate::Remediation).is_none())
     }
 
-    /// The stated side effect; `None` if it is unstated, or rules or rows conflict.
+    /// Whether a side effect is stated not to have happened.
+    pub(crate) fn rules_out_effect(&self) -> bool {
+        self.statement.effect_known.as_ref().is_some_and(|it| it.value)
+    }
+
+    /// The stated side effect; `None` if it is unstated, ignores a row, or rules or rows conflict.
     pub(crate) fn stated_effect(&self) -> Option<Effect> {
+        if self.has_unread_row {
+            return None;
+        }
         let known =
             self.statement.effect_known.as_ref().filter(|_| self.conflict(Gate::KnownEffect).is_none())?;
         Some(match &self.effect {
@@ -115,6 +132,7 @@ pub(crate) struct RuleSet {
     /// The distinct paths that rules or `created` read.
     pub(crate) paths: Vec<Path>,
     rules: Vec<CompiledRule>,
+    index: RuleIndex,
     /// For each evidence file, the columns on which a message's rows must agree.
     decisive_columns: Vec<Vec<usize>>,
 }
@@ -166,6 +184,9 @@ impl RuleSet {
             let mut scope = rule.terms.scope(options, now)?;
             scope.counts_own_redrives =
                 scope.statement.redrives.is_some() && rule.selector.0.contains_key("operation_id");
+            if scope.rules_out_effect() {
+                scope.cleared_files = conditions.iter().filter_map(|it| set.paths[it.path].join()).collect();
+            }
             set.add_created_path(&scope);
             set.rules.push(CompiledRule { conditions, scope });
         }
@@ -174,6 +195,8 @@ impl RuleSet {
             let name = if set.blanket.effect.is_some() { "effect" } else { "effect-known" };
             return Err(Error::new(ErrorKind::BlanketEffect, name).at(terms.location(name)));
         }
+        let conditions: Vec<_> = set.rules.iter().map(|rule| rule.conditions.as_slice()).collect();
+        set.index = RuleIndex::new(&conditions, set.paths.len());
         set.decisive_columns = joins.iter().enumerate().map(|(at, file)| set.columns(at, file)).collect();
         Ok(set)
     }
@@ -247,7 +270,8 @@ impl RuleSet {
     }
 
     pub(crate) fn rows_conflict(&self, fields: &Fields<'_>, join: usize) -> bool {
-        self.decisive_columns[join].iter().any(|column| fields.cell(join, *column) == Field::Conflict)
+        fields.has_row(join)
+            && self.decisive_columns[join].iter().any(|column| fields.cell(join, *column) == Field::Conflict)
     }
 
     /// A message's value at each of [`RuleSet::paths`].
@@ -257,9 +281,9 @@ impl RuleSet {
 
     /// The indexes of the rules that select a message with these [values](RuleSet::values).
     pub(crate) fn matching(&self, values: &[Field<'_>]) -> Vec<usize> {
-        (0..self.rules.len())
-            .filter(|rule| self.conditions(*rule).iter().all(|it| it.is_met(values)))
-            .collect()
+        let mut rules = self.index.candidates(values);
+        rules.retain(|rule| self.conditions(*rule).iter().all(|it| it.is_met(values)));
+        rules
     }
 
     /// Merges the statements of these rules, and fills the gaps from the blanket statements.
@@ -272,6 +296,7 @@ impl RuleSet {
         let mut scope = Scope {
             one_per_payload: blanket.one_per_payload,
             hold_copies_except: blanket.hold_copies_except.clone(),
+            confirms_copies: blanket.confirms_copies,
             statement: scope.statement.or(&blanket.statement),
             effect: scope.effect.or_else(|| blanket.effect.clone()),
             created_path: scope.created_path.or_else(|| blanket.created_path.clone()),

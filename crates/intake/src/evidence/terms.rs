@@ -1,9 +1,11 @@
 //! The terms file: limits and statements as one JSON object whose keys are the command's option names.
 
 use crate::error::{Error, ErrorKind, Location};
+use crate::evidence::outcome::OUTCOME_COLUMN;
 use crate::evidence::path::Path;
 use crate::evidence::rule::one_or_list;
 use crate::evidence::scope::Scope;
+use crate::evidence::text::decoded;
 use crate::read::json::Node;
 use crate::{BodyEncoding, Effect, Options, Policy, Rule, Said, Selector, Statement, read_time};
 use scanner::Input;
@@ -13,10 +15,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The newest file version. All versions up to it are parsed the same way.
-const VERSION: u32 = 4;
+const VERSION: u32 = 5;
 
 /// The terms that need a later version than 1. A file gets the lowest version that has its terms, so that earlier releases read it.
-const LATER_TERMS: [(&str, u32); 7] = [
+const LATER_TERMS: [(&str, u32); 8] = [
     ("independent-queues", 2),
     ("idempotent-consumer", 2),
     (EXPECT_UNMATCHED, 2),
@@ -24,12 +26,13 @@ const LATER_TERMS: [(&str, u32); 7] = [
     (ONE_PER_PAYLOAD, 3),
     (HOLD_COPIES, 4),
     (NOT_COPIES, 4),
+    (OUTCOME_COLUMN, 5),
 ];
 
 /// The term in which `dlq-lab redrive` records that identical payloads are to be sent once.
 pub const ONE_PER_PAYLOAD: &str = "one-per-payload";
 
-/// The term in which it records that each set of messages that may be copies is to be sent once.
+/// The term that says whether the messages that may be copies are one operation. Unless it is false, one of each set is sent.
 pub const HOLD_COPIES: &str = "hold-copies";
 
 /// The term that lists the exceptions to [`HOLD_COPIES`].
@@ -56,6 +59,7 @@ const SETTINGS: &[&str] = &[
     ONE_PER_PAYLOAD,
     HOLD_COPIES,
     NOT_COPIES,
+    OUTCOME_COLUMN,
 ];
 
 /// The terms that are statements. Each needs `who` and `source`, except in a draft or if `created` is a path.
@@ -99,14 +103,17 @@ impl Terms {
     /// Reads a terms file.
     ///
     /// # Errors
-    /// When it is not a JSON object of known terms, its version is unsupported, or a rule is invalid.
+    /// When it is not a JSON object of known terms in UTF-8 or UTF-16, its version is unsupported, or a rule is invalid.
     pub fn parse(input: Input<'_>) -> Result<Self, Error> {
-        let text = scanner::blank_fences(scanner::decode(input.bytes).text);
+        let text = scanner::blank_fences(decoded(input)?);
         let object = serde_json::from_str(&text).map_err(|error| {
             let location = Location::new(input.name, error.line().try_into().ok());
             Error::new(ErrorKind::Terms, error.to_string()).at(location)
         })?;
-        Terms::from_object(object, Origin { file: Some(input.name), text: &text, node: Node::of(&text) })
+        let line_breaks: Vec<usize> = text.match_indices('\n').map(|(offset, _)| offset).collect();
+        let origin =
+            Origin { file: Some(input.name), text: &text, line_breaks: &line_breaks, node: Node::of(&text) };
+        Terms::from_object(object, origin)
     }
 
     fn from_object(mut object: Map<String, Value>, origin: Origin<'_>) -> Result<Self, Error> {
@@ -173,6 +180,12 @@ impl Terms {
     /// The items of a repeatable term, whose values may be comma-separated lists.
     pub(crate) fn items(&self, name: &str) -> impl Iterator<Item = &str> {
         self.values(name).iter().flat_map(|list| list.split(',')).map(str::trim).filter(|it| !it.is_empty())
+    }
+
+    /// Whether a repeatable term has this item, which can itself contain a comma.
+    pub(crate) fn lists(&self, name: &str, item: &str) -> bool {
+        let list = format!(",{},", self.values(name).join(","));
+        list.contains(&format!(",{item},")) || self.items(name).any(|it| it == item)
     }
 
     /// Removes a term. `name` is spelled with hyphens, and `rules` removes all rules.
@@ -338,8 +351,9 @@ impl Terms {
             statement,
             effect: author.states(effect),
             one_per_payload: boolean(ONE_PER_PAYLOAD)? == Some(true),
-            hold_copies_except: (boolean(HOLD_COPIES)? == Some(true))
+            hold_copies_except: (boolean(HOLD_COPIES)? != Some(false))
                 .then(|| Arc::new(self.items(NOT_COPIES).map(str::to_owned).collect())),
+            confirms_copies: boolean(HOLD_COPIES)? == Some(true),
             created_path: author.states(created_path),
             ..Scope::default()
         })
@@ -351,6 +365,8 @@ impl Terms {
 struct Origin<'a> {
     file: Option<&'a str>,
     text: &'a str,
+    /// The offset of each line feed in `text`.
+    line_breaks: &'a [usize],
     node: Option<Node<'a>>,
 }
 
@@ -367,7 +383,11 @@ impl Origin<'_> {
 
     fn location(self) -> Location {
         match (self.file, self.node) {
-            (Some(file), Some(node)) => Location::at_offset(file, self.text, node.offset_in(self.text)),
+            (Some(file), Some(node)) => {
+                let offset = node.offset_in(self.text);
+                let lines_above = self.line_breaks.partition_point(|at| *at < offset);
+                Location::new(file, u32::try_from(lines_above + 1).ok())
+            }
             (Some(file), None) => Location::new(file, None),
             (None, _) => Location::default(),
         }

@@ -4,7 +4,7 @@
 
 use crate::decide::results::Results;
 use crate::evidence::options::Settings;
-use crate::evidence::path::{Path, Target};
+use crate::evidence::path::Path;
 use crate::evidence::terms::EXPECT_UNMATCHED;
 use crate::{Notice, Terms};
 
@@ -14,10 +14,7 @@ pub(crate) fn unconfirmed(settings: &Settings, results: &Results, unseen: &[&Pat
     let is_expected = |name: &str| is_expected(&settings.terms, name);
     let mut notices = Vec::new();
     for path in settings.rules.paths_relied_on(&results.rule_matches).filter(|it| !is_expected(&it.text)) {
-        let file = match path.target {
-            Target::HasRow { join } | Target::Column { join, .. } => Some(&results.joins[join]),
-            _ => None,
-        };
+        let file = path.join().map(|join| &results.joins[join]);
         let notice = match file.filter(|it| it.matched_rows == 0) {
             Some(file) if is_expected(&file.file) || is_expected(&file.name) => continue,
             Some(file) => Notice { code: "unconfirmed_file", subject: file.file.clone() },
@@ -33,8 +30,6 @@ pub(crate) fn unconfirmed(settings: &Settings, results: &Results, unseen: &[&Pat
 
 /// Whether the term `expect-unmatched` names this path or file.
 pub(crate) fn is_expected(terms: &Terms, name: &str) -> bool {
-    // A name can itself contain a comma, so search the joined list as well as its items.
-    let list = format!(",{},", terms.values(EXPECT_UNMATCHED).join(","));
-    list.contains(&format!(",{name},"))
+    terms.lists(EXPECT_UNMATCHED, name)
         || terms.items(EXPECT_UNMATCHED).any(|it| it.rsplit(['/', '\\']).next() == Some(name))
 }

@@ -29,7 +29,7 @@ string_enum! {
         Blank = "blank",
         /// The input has invalid UTF-8 at the offset.
         NotUtf8 = "not_utf8",
-        /// The input was detected as UTF-16, but is invalid at the offset.
+        /// The input is UTF-16, but has no byte order mark or is invalid at the offset.
         NotUtf16 = "not_utf16",
         /// The input is an image.
         Picture = "picture",

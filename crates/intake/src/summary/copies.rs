@@ -10,19 +10,19 @@ use std::collections::{BTreeMap, BTreeSet};
 /// How many sets, and how many messages of each, a notice lists.
 const MAX_LISTED: usize = 5;
 
-/// A notice about the sets that the terms hold, and one about the sets that nobody has answered for.
+/// A notice about the sets that the terms say are one operation, and one about the other sets.
 pub(crate) fn notices(analysis: &Analysis<'_>) -> Vec<Notice> {
-    let has_hold_copies = analysis.settings.rules.blanket.hold_copies_except.is_some();
+    let confirms_copies = analysis.settings.rules.blanket.confirms_copies;
     let mut notices = Vec::new();
 
-    let held: Vec<_> = analysis.results.held_sets.iter().collect();
-    if !held.is_empty() {
-        let code = if has_hold_copies { "hold_copies" } else { "one_per_payload" };
-        notices.push(Notice { code, subject: describe_sets(&held, analysis) });
+    let confirmed: Vec<_> = analysis.results.held_sets.confirmed.iter().collect();
+    if !confirmed.is_empty() {
+        let code = if confirms_copies { "hold_copies" } else { "one_per_payload" };
+        notices.push(Notice { code, subject: describe_sets(&confirmed, analysis) });
     }
     // With `hold-copies`, every set was answered.
-    if !has_hold_copies {
-        let unanswered = sets_with_a_row_not_held(analysis);
+    if !confirms_copies {
+        let unanswered = sets_with_an_unconfirmed_row(analysis);
         if !unanswered.is_empty() {
             notices.push(Notice { code: "equal_payloads", subject: describe_sets(&unanswered, analysis) });
         }
@@ -30,9 +30,9 @@ pub(crate) fn notices(analysis: &Analysis<'_>) -> Vec<Notice> {
     notices
 }
 
-fn sets_with_a_row_not_held<'a>(analysis: &'a Analysis<'_>) -> Vec<&'a EqualPayloads> {
+fn sets_with_an_unconfirmed_row<'a>(analysis: &'a Analysis<'_>) -> Vec<&'a EqualPayloads> {
     let results = &analysis.results;
-    let held_rows: BTreeSet<_> = results.held_sets.iter().flat_map(|set| &set.rows).collect();
+    let held_rows: BTreeSet<_> = results.held_sets.confirmed.iter().flat_map(|set| &set.rows).collect();
     results.equal_payloads.iter().filter(|set| set.rows.iter().any(|row| !held_rows.contains(row))).collect()
 }
 
@@ -68,9 +68,9 @@ pub struct BlockingCopies {
 }
 
 impl Analysis<'_> {
-    /// The sets whose copies the terms hold.
+    /// The sets that the terms say are one operation each.
     pub fn held_sets(&self) -> &[EqualPayloads] {
-        &self.results.held_sets
+        &self.results.held_sets.confirmed
     }
 
     /// Whether the operation ID of the row at `index` is new in each publish.

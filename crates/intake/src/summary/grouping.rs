@@ -1,6 +1,7 @@
 //! Groups messages by their values at some paths, with two bytes per message and path and a bounded number of groups.
 
 use super::mask::Mask;
+use crate::evidence::options::Settings;
 use crate::evidence::path::{Field, Fields, HAS_ROW, Path, Target};
 use crate::sort::SortByIndex as _;
 use crate::{Join, Selector};
@@ -15,6 +16,8 @@ const MAX_VALUES: usize = 1_000;
 /// The maximum number of distinct errors that are merged into kinds.
 const MAX_ERRORS: usize = 50_000;
 const MAX_DEFAULT_GROUPS: usize = 50;
+/// The maximum number of values of an outcome column that get groups, unless `by` names it.
+const MAX_OUTCOMES: usize = 50;
 /// How many columns of each evidence file the default grouping considers.
 const MAX_JOINED_COLUMNS: usize = 16;
 
@@ -37,6 +40,8 @@ pub struct GroupValue {
     pub no_row_in: Option<String>,
     /// Whether these messages each have evidence rows that disagree at this path.
     pub is_conflict: bool,
+    /// Whether the path is an evidence file's outcome column, so that even an empty value must be shown.
+    pub is_outcome: bool,
 }
 
 /// The values and selector that define a group. The default is the catch-all group of the remaining messages.
@@ -62,13 +67,21 @@ struct Column {
     is_optional: bool,
     /// Whether values that differ only in IDs, times and counters are merged at the end.
     is_masked: bool,
+    is_outcome: bool,
     values: BTreeMap<Box<str>, u16>,
     codes: Vec<u16>,
 }
 
 impl Column {
     fn new(path: Path, is_optional: bool) -> Self {
-        Column { path, is_optional, is_masked: false, values: BTreeMap::new(), codes: Vec::new() }
+        Column {
+            path,
+            is_optional,
+            is_masked: false,
+            is_outcome: false,
+            values: BTreeMap::new(),
+            codes: Vec::new(),
+        }
     }
 
     fn push(&mut self, field: Field<'_>) {
@@ -123,6 +136,25 @@ impl Column {
         }
     }
 
+    /// Leaves all but the most common values to the catch-all group.
+    fn keep_most_common(&mut self, limit: usize) {
+        let mut counts = vec![0_usize; self.values.len()];
+        for code in self.codes.iter().filter(|code| **code < ABSENT) {
+            counts[usize::from(*code)] += 1;
+        }
+        let mut ranked: Vec<usize> = (0..counts.len()).collect();
+        ranked.sort_by_index(|code| Reverse(counts[*code]));
+        let rare: BTreeSet<usize> = ranked.into_iter().skip(limit).collect();
+        for code in self.codes.iter_mut().filter(|code| rare.contains(&usize::from(**code))) {
+            *code = OVERFLOW;
+        }
+    }
+
+    /// Whether it is an outcome column, and its file has a row for some message.
+    fn has_outcomes(&self) -> bool {
+        self.is_outcome && self.codes.iter().any(|code| *code != NO_ROW)
+    }
+
     fn is_error(&self) -> bool {
         matches!(self.path.target, Target::Error | Target::ErrorPattern | Target::ErrorClass)
     }
@@ -144,7 +176,10 @@ impl Column {
             (NO_ROW | CONFLICT, _) => (None, None),
             _ => (None, Some((path.clone(), value.clone().unwrap_or_default()))),
         };
-        (GroupValue { path, value, no_row_in, is_conflict: code == CONFLICT }, condition)
+        (
+            GroupValue { path, value, no_row_in, is_conflict: code == CONFLICT, is_outcome: self.is_outcome },
+            condition,
+        )
     }
 }
 
@@ -152,20 +187,30 @@ impl Column {
 pub(crate) struct Grouper<'a> {
     columns: Vec<Column>,
     joins: &'a [Join],
+    /// The number of leading columns that the term `by` names.
+    chosen: usize,
     is_default: bool,
     messages: usize,
 }
 
 impl<'a> Grouper<'a> {
-    pub(crate) fn new(by: &[Path], joins: &'a [Join], masks_errors: bool) -> Self {
-        let mut columns = match by {
+    pub(crate) fn new(settings: &'a Settings) -> Self {
+        let Settings { by, joins, outcomes, masks_errors, .. } = settings;
+        let mut columns = match by.as_slice() {
             [] => default_columns(joins),
             by => by.iter().map(|path| Column::new(path.clone(), false)).collect(),
         };
-        if let Some(errors) = columns.iter_mut().find(|it| it.path.target == Target::Error) {
-            errors.is_masked = masks_errors || by.is_empty();
+        for path in outcomes {
+            let outcome = Column { is_outcome: true, ..Column::new(path.clone(), false) };
+            match columns.iter_mut().find(|it| it.path.target == path.target) {
+                Some(column) => (column.is_outcome, column.is_optional) = (true, false),
+                None => columns.push(outcome),
+            }
         }
-        Grouper { columns, joins, is_default: by.is_empty(), messages: 0 }
+        if let Some(errors) = columns.iter_mut().find(|it| it.path.target == Target::Error) {
+            errors.is_masked = *masks_errors || by.is_empty();
+        }
+        Grouper { columns, joins, chosen: by.len(), is_default: by.is_empty(), messages: 0 }
     }
 
     pub(crate) fn push(&mut self, fields: &Fields<'_>) {
@@ -178,16 +223,24 @@ impl<'a> Grouper<'a> {
     }
 
     /// The groups, and each message's index among them.
-    pub(crate) fn finish(self) -> (Grouping, Vec<usize>) {
+    pub(crate) fn finish(mut self) -> (Grouping, Vec<usize>) {
+        // The outcomes split first, so that an optional column cannot use up the groups that they need.
+        let mut leaders = vec![0; self.messages];
+        for (position, column) in self.columns.iter_mut().enumerate().filter(|(_, it)| it.has_outcomes()) {
+            if position >= self.chosen {
+                column.keep_most_common(MAX_OUTCOMES);
+            }
+            leaders = split(&leaders, &column.codes).0;
+        }
         let errors = self.columns.iter().find(|it| it.is_masked);
         let kinds = errors.and_then(|it| self.error_kinds(it));
         let mut used: Vec<&Column> = Vec::new();
-        let mut leaders = vec![0; self.messages];
-        for column in
-            self.columns.iter().filter_map(|it| if it.is_masked { kinds.as_ref() } else { Some(it) })
-        {
+        let columns =
+            self.columns.iter().filter_map(|it| if it.is_masked { kinds.as_ref() } else { Some(it) });
+        for (position, column) in columns.enumerate() {
             let is_redundant = column.is_error() && used.iter().any(|it| it.is_error());
-            if self.is_default && (column.values.is_empty() || is_redundant) {
+            let is_empty = column.values.is_empty() && !column.has_outcomes();
+            if position >= self.chosen && (is_empty || is_redundant) {
                 continue;
             }
             let (split, groups) = split(&leaders, &column.codes);
@@ -256,16 +309,9 @@ fn default_columns(joins: &[Join]) -> Vec<Column> {
     let mut columns =
         Vec::from(own.map(|(path, is_optional)| Column::new(Path::of_message(path), is_optional)));
     for (join, file) in joins.iter().enumerate() {
-        for (column, path) in file.data_columns().take(MAX_JOINED_COLUMNS) {
-            columns.push(Column::new(
-                Path { text: path.to_owned(), target: Target::Column { join, column } },
-                true,
-            ));
-        }
-        if file.paths().is_empty() {
-            let text = format!("{HAS_ROW}.{}", file.name());
-            columns.push(Column::new(Path { text, target: Target::HasRow { join } }, true));
-        }
+        let intact =
+            file.data_columns().take(MAX_JOINED_COLUMNS).filter(|(column, _)| !file.is_damaged(*column));
+        columns.extend(intact.map(|(column, path)| Column::new(Path::of_column(path, join, column), true)));
     }
     columns
 }
@@ -276,4 +322,18 @@ fn split(leaders: &[usize], codes: &[u16]) -> (Vec<usize>, usize) {
     let split =
         leaders.iter().zip(codes).enumerate().map(|(at, key)| *groups.entry(key).or_insert(at)).collect();
     (split, groups.len())
+}
+
+impl crate::Analysis<'_> {
+    /// The outcome of the row at `index` in each evidence file, also if its group is the catch-all one.
+    pub fn evidence_outcomes(&self, index: usize) -> Vec<GroupValue> {
+        let Some((message, text)) = self.reread(index) else { return Vec::new() };
+        let fields = self.settings.fields(&message, text);
+        let value = |path: &Path| {
+            let mut column = Column { is_outcome: true, ..Column::new(path.clone(), false) };
+            column.push(fields.get(path));
+            column.describe(0, &self.settings.joins).0
+        };
+        self.settings.outcomes.iter().map(value).collect()
+    }
 }

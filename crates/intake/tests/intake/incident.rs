@@ -80,7 +80,7 @@ fn with_provider(ids: &[&str], csv: &str) -> Vec<&'static str> {
 fn the_sample_incident_has_its_expected_results() {
     let terms = json!({"supports": "order.v2", "unedited": null, "rules": [
         {"where": {"consumer-log.error": "KeyError: tax_rate"}, "effect": "none"},
-        {"where": {"provider.status": "not_charged"}, "effect": "none"},
+        {"where": {"provider.status": "not_charged", "consumer-log.error": "ReadTimeout"}, "effect": "none"},
         {"where": {"provider.status": "charged"}, "effect": "happened"},
     ]});
     let analysis = run(EXPORT, &options(terms, &EVIDENCE).unwrap()).unwrap();
@@ -280,7 +280,7 @@ fn null_matches_only_at_a_path_that_some_message_has() {
 #[test]
 fn invalid_terms_are_errors() {
     for (terms, code) in [
-        (json!({"version": 5}), "terms_version"),
+        (json!({"version": 6}), "terms_version"),
         (json!({"created": "yesterday"}), "not_a_moment"),
         (json!({"rules": [{"effect": "none"}]}), "bad_rule"),
         (json!({"rules": [{"where": {}, "fixed": true, "ttl": "1d"}]}), "bad_rule"),

@@ -4,7 +4,7 @@ use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, id};
 use crate::redaction::hide_secret_fields;
 use crate::{Color, Table, redact, shell_word, write_json};
-use intake::{Overview, Question, Reason};
+use intake::{MessageGroup, Overview, Question, Reason, is_named_as_key};
 use lifecycle::Gate;
 use std::collections::BTreeSet;
 use std::io;
@@ -39,7 +39,7 @@ pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<
                 (report.lookup("answer", question), flags.collect::<Vec<_>>().join(" "))
             }
             (Question::Effect, _) => {
-                (report.lookup("report", "confirm_effect"), effect_answer(report, &rules))
+                (report.lookup("report", "confirm_effect"), effect_answer(report, overview, &rules))
             }
             (Question::Redrives, _) if has_only_same_bodies(report) => {
                 (report.lookup("answer", "ask_same_body"), report.lookup("answer", "same_body"))
@@ -84,7 +84,14 @@ fn answer(report: &Report<'_>, overview: &Overview, term: &str) -> String {
             let path = likely.filter(|path| overview.operation_path.as_deref() != Some(path));
             path.map_or_else(
                 || report.lookup("answer", "operation"),
-                |it| format!("--operation {}", argument(report, it)),
+                |it| {
+                    let flag = format!("--operation {}", argument(report, it));
+                    if is_named_as_key(it) {
+                        flag
+                    } else {
+                        report.format("answer.not_a_key", &[("flag", &flag)])
+                    }
+                },
             )
         }
         "supports" => {
@@ -105,13 +112,29 @@ fn argument(report: &Report<'_>, value: &str) -> String {
     shell_word(&report.options.display(value)).into_owned()
 }
 
-/// `--effect-known` is offered only without effect rules, because together they are an error.
-fn effect_answer(report: &Report<'_>, suggested: &[String]) -> String {
-    match (has_effect_rules(report), suggested.is_empty()) {
+/// `--effect-known` is not offered beside effect rules, which is an error, or for messages that have an evidence row.
+fn effect_answer(report: &Report<'_>, overview: &Overview, suggested: &[String]) -> String {
+    if let Some(term) = blanket_effect(report).filter(|_| has_rows(overview)) {
+        return report.format("answer.replace_blanket", &[("term", &term)]);
+    }
+    match (has_effect_rules(report) || has_rows(overview), suggested.is_empty()) {
         (true, _) => report.lookup("answer", "effect_rule"),
         (false, false) => report.lookup("answer", "effect"),
         (false, true) => "--effect-known".to_owned(),
     }
+}
+
+/// The statement about every message's side effect, as the user wrote it.
+fn blanket_effect(report: &Report<'_>) -> Option<&'static str> {
+    let stated = |term| report.analysis.terms().get(term).is_some();
+    [("effect-known", "--effect-known"), ("effect", "\"effect\"")]
+        .into_iter()
+        .find(|it| stated(it.0))
+        .map(|it| it.1)
+}
+
+fn has_rows(overview: &Overview) -> bool {
+    overview.joins.iter().any(|join| join.matched_messages > 0)
 }
 
 fn has_effect_rules(report: &Report<'_>) -> bool {
@@ -125,7 +148,7 @@ fn has_effect_rules(report: &Report<'_>) -> bool {
 
 /// Each rule says `unknown`, so that pasting it unchanged releases nothing.
 fn effect_rules(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String>> {
-    if report.rows().len() == 1 && !has_effect_rules(report) {
+    if report.rows().len() == 1 && !has_effect_rules(report) && !has_rows(overview) {
         return Ok(Vec::new());
     }
     let mut open = BTreeSet::new();
@@ -134,8 +157,13 @@ fn effect_rules(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<Stri
             open.insert(row.group());
         }
     }
-    let groups = open.into_iter().filter_map(|index| overview.groups.get(index));
-    let selectors = groups.filter(|group| group.effect.is_none()).filter_map(|group| group.selector.as_ref());
+    // The rules replace a blanket statement, so they must also cover the groups that it covers now.
+    let replaces_blanket = !open.is_empty() && blanket_effect(report).is_some();
+    let needs_rule = |(index, group): &(usize, &MessageGroup)| {
+        replaces_blanket || open.contains(index) && group.effect.is_none()
+    };
+    let groups = overview.groups.iter().enumerate().filter(needs_rule);
+    let selectors = groups.filter_map(|(_, group)| group.selector.as_ref());
     let rules = selectors.take(MAX_GROUPS).map(|selector| {
         let mut json = Vec::new();
         write_json(selector, false, &mut json)?;

@@ -3,7 +3,7 @@
 use super::holds::{cause_label, reason_sentence};
 use super::{Report, ledger_summary};
 use crate::redaction::hide_secret_fields;
-use intake::{Cause, MessageGroup, Notice, Outcome, Overview, Phrasing, Reason, Row, Spellings};
+use intake::{Cause, HOLD_COPIES, MessageGroup, Notice, Outcome, Overview, Phrasing, Reason, Row, Spellings};
 use lifecycle::{Gate, REDRIVE_GATES};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -73,6 +73,9 @@ impl Report<'_> {
                     let example = group.selector.as_ref().and_then(|selector| selector.example(&it.path));
                     let shown = self.options.display_kind(&it.path, Some(value), example.unwrap_or(value));
                     parts.push(format!("{path}={}", quote(&shown)));
+                }
+                (None, None) if it.is_outcome => {
+                    parts.push(self.format("summary.no_value", &[("paths", &path)]));
                 }
                 (None, None) => {}
             }
@@ -172,7 +175,11 @@ impl Report<'_> {
     }
 
     pub(super) fn notice(&self, notice: &Notice, quote: Quote<'_>) -> String {
-        let key = format!("notice.{}", notice.code);
+        let sends_copies = self.analysis.terms().get(HOLD_COPIES) == Some("no");
+        let key = match notice.code {
+            "equal_payloads" if sends_copies => "notice.equal_payloads_sent".to_owned(),
+            code => format!("notice.{code}"),
+        };
         // A rule's `where` is JSON, and can have the value of a field that is named like a secret.
         let subject = if notice.code == "unmatched_rule" && self.options.redact {
             quote(&hide_secret_fields(&notice.subject, self.options.language))

@@ -36,6 +36,9 @@ pub(super) fn is_effect_known<'a>(
         };
         return (Fact::Known(false), Grounds::given(why, hazard));
     }
+    if scope.has_unread_row {
+        return (Fact::Unknown, Grounds::unknown(Reason::UnreadRow));
+    }
     if let Some(known) = &said.effect_known {
         let why = if known.value { Reason::EffectKnown } else { Reason::EffectNotKnown };
         return (Fact::Known(known.value), Grounds::given(why, known));

@@ -1,0 +1,158 @@
+//! Reports, ledgers and terms as people save them are read correctly, or refused with the cause.
+
+use super::Run;
+use super::charges::{Charges, reasons};
+use std::fmt::Write as _;
+
+const BY_STATUS: [[&str; 3]; 3] = [
+    ["provider.status", "charged", "happened"],
+    ["provider.status", "declined", "none"],
+    ["has_row.provider", "no", "none"],
+];
+
+/// A Thai word in Windows-874.
+const THAI: &[u8] = b"\xca\xc1\xaa\xd2\xc2";
+
+fn saved(folder: &str, flags: &str) -> Run {
+    Run::new(&format!("saved/{folder}"), &format!("export.json --terms terms.json {flags}"), &[])
+}
+
+fn two_charges(report: impl AsRef<[u8]>) -> Charges {
+    Charges::new(&["op-1", "op-2"]).with_report(report).with_rules(&BY_STATUS)
+}
+
+/// Puts the Thai word in place of each `*`.
+fn in_windows_874(text: &str) -> Vec<u8> {
+    text.split('*').map(str::as_bytes).collect::<Vec<_>>().join(THAI)
+}
+
+#[test]
+fn terms_in_a_windows_encoding_are_refused() {
+    saved("terms-windows-874", "").assert_prints(2, &["not_utf8", "terms.json:15", "Windows-874"]);
+}
+
+#[test]
+fn a_report_whose_unused_column_is_in_a_windows_encoding_is_read() {
+    assert_eq!(
+        reasons(&saved("report-windows-874", "--join provider.csv --json")),
+        ["effect_happened", "sent"]
+    );
+    let charges = two_charges(in_windows_874("id,status,*,*\nop-1,charged,*,1\nop-2,declined,*,2\n"));
+    assert_eq!(reasons(&charges.run("--json")), ["effect_happened", "sent"]);
+}
+
+#[test]
+fn a_report_whose_ids_or_statuses_are_in_a_windows_encoding_is_refused() {
+    for (report, line) in [
+        ("id,status\nop-1,declined\nop-2*,charged\n", 3),
+        ("id,status\nop-1,*\nop-2,declined\n", 2),
+        ("id,*\nop-1,charged\n", 1),
+    ] {
+        let place = format!("provider.csv:{line}");
+        two_charges(in_windows_874(report)).run("").assert_prints(2, &["not_utf8", &place, "Windows-874"]);
+    }
+}
+
+#[test]
+fn utf16_without_a_byte_order_mark_is_refused_in_each_file() {
+    let utf16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+    let report = "id,status\nop-1,charged\n";
+    for (name, text) in
+        [("provider.csv", report), ("ledger.csv", "op-1,1\n"), ("terms.json", "{\"ttl\": \"3d\"}")]
+    {
+        let charges = two_charges(report).with_file("ledger.csv", "").with_file(name, utf16(text));
+        charges.run("--ledger ledger.csv").assert_prints(2, &["not_utf8", name, "UTF-16"]);
+    }
+}
+
+#[test]
+fn a_ledger_in_a_windows_encoding_is_read_if_its_ids_are_intact() {
+    let run = |ledger| {
+        let charges = Charges::new(&["op-1", "op-2"]).with_file("ledger.csv", in_windows_874(ledger));
+        charges.run("--effect-known --ledger ledger.csv --json")
+    };
+    assert_eq!(reasons(&run("operation_id,redrives,*\nop-1,1,*\n")), ["already_redriven", "sent"]);
+    run("operation_id,redrives\nop-1*,1\n").assert_prints(2, &["not_utf8", "ledger.csv:2", "Windows-874"]);
+}
+
+#[test]
+fn a_stray_quote_that_hides_a_row_is_refused() {
+    saved("report-stray-quotes", "--join provider.csv").assert_prints(2, &["stray_quote", "provider.csv:3"]);
+    let ditto_marks = "id,status,note\nop-0,declined,rush\nop-1,declined,\"\nop-2,charged,\"\n";
+    two_charges(ditto_marks).run("").assert_prints(2, &["stray_quote", "provider.csv:3"]);
+}
+
+#[test]
+fn a_note_of_several_lines_is_one_cell() {
+    let report = "id,status,note\nop-1,charged,\"Called twice,\nsee the ticket\"\nop-2,declined,\n";
+    assert_eq!(reasons(&two_charges(report).run("--json")), ["effect_happened", "sent"]);
+}
+
+#[test]
+fn a_second_header_is_refused_unless_it_repeats_the_first() {
+    saved("report-second-header", "--join provider.csv")
+        .assert_prints(2, &["second_header", "provider.csv:4"]);
+    let renamed = "id,status\nop-1,declined\nResult,Order ID\ncharged,op-2\n";
+    two_charges(renamed).run("").assert_prints(2, &["second_header", "provider.csv:3"]);
+    let repeated = "id,status\nop-1,declined\nid,status\nop-2,charged\n";
+    assert_eq!(reasons(&two_charges(repeated).run("--json")), ["sent", "effect_happened"]);
+}
+
+#[test]
+fn numbers_that_a_spreadsheet_formatted_hold_their_messages() {
+    let report = reasons(&saved("report-thousands", "--join provider.csv --json"));
+    assert_eq!(report, ["effect_happened", "sent", "similar_row_id", "similar_row_id"]);
+    let ledger = reasons(&saved("ledger-decimals", "--ledger ledger.csv --json"));
+    assert_eq!(ledger, ["sent", "sent", "ledger_similar_id", "ledger_similar_id"]);
+}
+
+/// An ID, and what a spreadsheet or a word processor makes of it.
+const REWRITES: [[&str; 2]; 8] = [
+    ["1000", "1,000"],
+    ["1000", "1000.00"],
+    ["1234567", "1.234.567"],
+    ["1000", "'1000"],
+    ["op-7", "op\u{2013}7"],
+    ["op-7", "\u{200e}op-7"],
+    ["o'neil-7", "o\u{2019}neil-7"],
+    ["caf\u{e9}-7", "cafe\u{301}-7"],
+];
+
+#[test]
+fn a_rewritten_id_in_a_report_holds_its_message_and_an_exact_row_releases_it() {
+    for [id, rewritten] in REWRITES {
+        for (exact_row, expected) in [(String::new(), "similar_row_id"), (format!("{id},declined\n"), "sent")]
+        {
+            let report = format!("id,status\nop-1,declined\n\"{rewritten}\",charged\n{exact_row}");
+            let charges = Charges::new(&[id, "op-1", "op-2"]).with_report(report).with_rules(&BY_STATUS);
+            assert_eq!(reasons(&charges.run("--json")), [expected, "sent", "sent"], "{rewritten}");
+        }
+    }
+}
+
+#[test]
+fn a_rewritten_id_in_a_ledger_holds_its_message() {
+    let reasons_with = |id, rows: &str| {
+        let ledger = format!("operation_id,redrives\nop-1,0\n{rows}");
+        let charges = Charges::new(&[id, "op-2"]).with_file("ledger.csv", ledger);
+        reasons(&charges.run("--effect-known --ledger ledger.csv --json"))
+    };
+    for [id, rewritten] in REWRITES {
+        let reasons = reasons_with(id, &format!("\"{rewritten}\",1\n"));
+        // A ledger drops some marks, and then has the exact ID.
+        assert!(["ledger_similar_id", "already_redriven"].contains(&reasons[0].as_str()), "{rewritten}");
+        assert_eq!(reasons[1], "sent");
+    }
+    assert_eq!(reasons_with("1000", "\"1,000\",1\n1000,0\n"), ["sent", "sent"]);
+}
+
+#[test]
+fn a_report_has_at_most_a_thousand_columns() {
+    let run = |columns: usize| {
+        let mut report = String::from("id,status");
+        (2..columns).for_each(|at| write!(report, ",column_{at}").unwrap());
+        two_charges(report + "\nop-1,charged\nop-2,declined\n").run("--json")
+    };
+    assert_eq!(reasons(&run(1_000)), ["effect_happened", "sent"]);
+    run(1_001).assert_prints(2, &["too_many_columns", "1000"]);
+}

@@ -1,0 +1,160 @@
+//! Counts how well an evidence file matches the export, and finds the faults that only the export's IDs reveal.
+
+use crate::error::{Error, ErrorKind};
+use crate::evidence::join::{Join, MatchedRows};
+use crate::evidence::join_file::QuotedCell;
+use crate::evidence::similar_id::{SPREADSHEET_DIGITS, SimilarIds, spreadsheet_forms};
+use serde::Serialize;
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+/// How well an evidence file matches the export.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct JoinSummary {
+    /// The first segment of the file's paths: its name without the extension.
+    pub name: String,
+    /// The file name.
+    pub file: String,
+    /// The path of each column other than the ID column.
+    pub paths: Vec<String>,
+    /// The column that says how each operation ended, or the file's `has_row` path. It always splits the groups.
+    pub outcome_path: String,
+    /// The number of rows below the header.
+    pub rows: usize,
+    /// How many rows name an exported message.
+    pub matched_rows: usize,
+    /// How many messages have a row.
+    pub matched_messages: usize,
+    /// How many messages have no row.
+    pub unmatched_messages: usize,
+    /// How many messages are held because their rows disagree.
+    pub conflicts: usize,
+}
+
+pub(crate) struct JoinTally<'a> {
+    join: &'a Join,
+    summary: JoinSummary,
+    is_matched: Vec<bool>,
+    mangled: BTreeSet<usize>,
+    /// The rows whose ID equals that of an unmatched message if case is ignored.
+    recased: BTreeSet<usize>,
+    /// The index of a row for each lowercase ID. Built for the first unmatched message.
+    by_lowercase_id: OnceCell<BTreeMap<String, usize>>,
+    lacks_header: bool,
+    /// What would be IDs if the lines inside multi-line cells were rows.
+    quoted: Vec<&'a QuotedCell>,
+    quoted_ids: SimilarIds,
+    /// The first line whose quote hides the row of a message.
+    stray_quote: Option<u32>,
+}
+
+impl<'a> JoinTally<'a> {
+    pub(crate) fn new(join: &'a Join, outcome_path: &str) -> Self {
+        let summary = JoinSummary {
+            name: join.name().to_owned(),
+            file: join.file().to_owned(),
+            paths: join.paths().to_vec(),
+            outcome_path: outcome_path.to_owned(),
+            rows: join.row_count(),
+            ..JoinSummary::default()
+        };
+        let quoted: Vec<_> =
+            join.table.quoted_cells.iter().filter(|it| it.column == join.id_column()).collect();
+        JoinTally {
+            join,
+            summary,
+            is_matched: vec![false; join.row_count()],
+            mangled: BTreeSet::new(),
+            recased: BTreeSet::new(),
+            by_lowercase_id: OnceCell::new(),
+            lacks_header: false,
+            quoted_ids: SimilarIds::new(quoted.iter().map(|it| it.text.as_str())),
+            quoted,
+            stray_quote: None,
+        }
+    }
+
+    pub(crate) fn add(&mut self, ids: [Option<&str>; 2], rows: &MatchedRows, is_conflict: bool) {
+        let (table, id_column) = (&self.join.table, self.join.id_column());
+        for id in ids.into_iter().flatten() {
+            // If a message's ID is in the header or above it, a data row was mistaken for the header or skipped.
+            let mut above = table.skipped.iter().filter_map(|it| it.get(id_column));
+            self.lacks_header |= id == table.headings[id_column] || above.any(|it| it == id);
+            let hidden = self.quoted_ids.find(id).map(|at| self.quoted[at].line);
+            self.stray_quote = self.stray_quote.into_iter().chain(hidden).min();
+        }
+        self.summary.conflicts += usize::from(is_conflict);
+        if rows.iter().all(Range::is_empty) {
+            self.summary.unmatched_messages += 1;
+            for id in ids.into_iter().flatten() {
+                self.mangled.extend(self.find_mangled(id));
+                self.recased.extend(self.find_ignoring_case(id));
+            }
+        } else {
+            self.summary.matched_messages += 1;
+        }
+        for range in rows {
+            // Many messages can share many rows.
+            if !range.is_empty() && !self.is_matched[range.start] {
+                self.is_matched[range.clone()].fill(true);
+            }
+        }
+    }
+
+    /// Finds the row whose ID is `id` as a spreadsheet would rewrite it.
+    fn find_mangled(&self, id: &str) -> Option<usize> {
+        spreadsheet_forms(id)?.iter().find_map(|it| self.join.find(it).next())
+    }
+
+    fn find_ignoring_case(&self, id: &str) -> Option<usize> {
+        let index =
+            || (0..self.join.row_count()).map(|row| (self.join.id(row).to_ascii_lowercase(), row)).collect();
+        self.by_lowercase_id.get_or_init(index).get(&id.to_ascii_lowercase()).copied()
+    }
+
+    /// Finds rewritten IDs among the unmatched rows. Such a row can contradict another row of the same message.
+    fn compare_unmatched_rows<'i>(&mut self, ids: impl Iterator<Item = &'i str>) {
+        let unmatched = (0..self.is_matched.len()).filter(|at| !self.is_matched[*at]);
+        let unmatched: BTreeMap<_, _> =
+            unmatched.map(|at| (self.join.id(at).to_ascii_lowercase(), at)).collect();
+        if unmatched.is_empty() {
+            return;
+        }
+        let mut lowercase = String::new();
+        for id in ids {
+            id.trim().clone_into(&mut lowercase);
+            lowercase.make_ascii_lowercase();
+            self.recased.extend(unmatched.get(&lowercase));
+            self.mangled.extend(spreadsheet_forms(id).iter().flatten().filter_map(|it| unmatched.get(it)));
+        }
+    }
+
+    /// Returns the summary, or an error for a row that was lost or has a rewritten ID. `ids` are the export's operation and message IDs.
+    pub(crate) fn finish<'i>(mut self, ids: impl Iterator<Item = &'i str>) -> Result<JoinSummary, Error> {
+        self.compare_unmatched_rows(ids);
+        let join = self.join;
+        if self.lacks_header {
+            return Err(join.error(ErrorKind::JoinHeader, join.file(), 1));
+        }
+        if let Some(line) = self.stray_quote {
+            return Err(join.error(ErrorKind::StrayQuote, &line.to_string(), line));
+        }
+        // A rounded ID is ambiguous even if it equals another message's ID.
+        let is_rounded = |row: usize| join.id(row).trim_end_matches('0').len() <= SPREADSHEET_DIGITS;
+        let has_only_rounded_ids = !self.mangled.is_empty() && (0..join.row_count()).all(is_rounded);
+        let is_suspect = |row: &&usize| {
+            !self.is_matched[**row] || join.id(**row).len() > SPREADSHEET_DIGITS && has_only_rounded_ids
+        };
+        let error = |kind, row: usize| join.error(kind, join.id(row), join.row(row).line);
+        if let Some(row) = self.mangled.iter().find(is_suspect) {
+            return Err(error(ErrorKind::MangledId, *row));
+        }
+        if let Some(row) = self.recased.iter().find(|at| !self.is_matched[**at]) {
+            return Err(error(ErrorKind::IdCase, *row));
+        }
+        Ok(JoinSummary { matched_rows: self.is_matched.iter().filter(|it| **it).count(), ..self.summary })
+    }
+}
