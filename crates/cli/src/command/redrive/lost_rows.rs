@@ -4,9 +4,8 @@
 
 use super::outcome::has_row_path;
 use super::triage::Triage;
-use intake::{Analysis, GroupValue, JoinSummary, MessageGroup};
+use intake::{Analysis, GroupValue, JoinSummary};
 use std::collections::BTreeSet;
-use std::iter::zip;
 
 /// The messages whose rows in one file are no longer read.
 pub(super) struct LostRows {
@@ -17,39 +16,17 @@ pub(super) struct LostRows {
     pub(super) members: BTreeSet<usize>,
 }
 
-/// What an evidence file says about a message.
-#[derive(Clone, PartialEq, Eq)]
-enum Listing {
-    NoRow,
-    Outcome(GroupValue),
-    /// The message is in the catch-all group, so it may have a row.
-    Unknown,
+/// Each message's outcome in each evidence file.
+fn outcomes(analysis: &Analysis<'_>) -> Vec<Vec<GroupValue>> {
+    (0..analysis.rows().len()).map(|at| analysis.evidence_outcomes(at)).collect()
 }
 
-impl Listing {
-    fn of(group: &MessageGroup, join: &JoinSummary) -> Self {
-        if join.matched_messages == 0 {
-            return Listing::NoRow;
-        }
-        let Some(outcome) = group.values.iter().find(|it| it.path == join.outcome_path) else {
-            return Listing::Unknown;
-        };
-        let is_unlisted = outcome.path == has_row_path(join) && outcome.value.as_deref() == Some("no");
-        if is_unlisted || outcome.no_row_in.is_some() {
-            Listing::NoRow
-        } else {
-            Listing::Outcome(outcome.clone())
-        }
+fn has_row(outcome: &GroupValue, join: &JoinSummary) -> bool {
+    if outcome.path == has_row_path(join) {
+        outcome.value.as_deref() == Some("yes")
+    } else {
+        outcome.no_row_in.is_none()
     }
-}
-
-/// For each evidence file, its listing of each message.
-fn listings(analysis: &Analysis<'_>) -> Vec<Vec<Listing>> {
-    let overview = analysis.overview();
-    let of_file = |join: &JoinSummary| {
-        analysis.rows().iter().map(|row| Listing::of(&overview.groups[row.group()], join)).collect()
-    };
-    overview.joins.iter().map(of_file).collect()
 }
 
 /// Compares what the files say under the current operation ID with what they say under each `replaced` one.
@@ -62,13 +39,15 @@ pub(super) fn find(
     if replaced.is_empty() {
         return Ok(Vec::new());
     }
-    let (current, mut lost) = (listings(&triage.analysis), Vec::new());
+    let (current, mut lost) = (outcomes(&triage.analysis), Vec::new());
     for path in replaced {
         triage.state(None, "operation", Some(path))?;
-        for (join, (before, now)) in zip(&triage.options.joins, zip(listings(&triage.analysis), &current)) {
-            let is_lost = |at: &usize| before[*at] != Listing::NoRow && before[*at] != now[*at];
+        let before = outcomes(&triage.analysis);
+        for (file, join) in triage.joins().into_iter().enumerate() {
+            let is_lost =
+                |at: &usize| has_row(&before[*at][file], &join) && before[*at][file] != current[*at][file];
             let members = (0..before.len()).filter(is_lost).collect();
-            lost.push(LostRows { file: join.file().to_owned(), path: path.clone(), members });
+            lost.push(LostRows { file: join.file, path: path.clone(), members });
         }
     }
     triage.state(None, "operation", operation.as_deref())?;

@@ -7,8 +7,8 @@ use crate::command::Error;
 use crate::command::context::Source;
 use crate::command::triage::{diagnostic, read_evidence};
 use intake::{
-    Analysis, HOLD_COPIES, JoinSummary, Ledger, Options, Overview, Phrasing, Question, Reason, Row, Selector,
-    Standing,
+    Analysis, Doubt, HOLD_COPIES, JoinSummary, Ledger, Options, Overview, Phrasing, Question, Reason, Row,
+    Selector, Standing,
 };
 use lifecycle::Gate;
 use report::triage::sentence;
@@ -79,7 +79,12 @@ impl<'a> Triage<'a> {
         let mut paths = Vec::new();
         if is_for_operation {
             paths.extend(self.options.joins.iter().flat_map(|it| it.matching_paths(&self.analysis)));
-            paths.extend(overview.operation_paths.into_iter().map(|(path, _)| path));
+            let offered = self.analysis.message(0).map(|it| it.message.operations).unwrap_or_default();
+            let changes_on_redrive = |path: &String| {
+                offered.iter().any(|it| it.path == *path && it.warning == Some(Doubt::ChangesOnRedrive))
+            };
+            let paths_of_ids = overview.operation_paths.into_iter().map(|(path, _)| path);
+            paths.extend(paths_of_ids.filter(|path| !changes_on_redrive(path)));
         }
         paths.extend(overview.paths.into_iter().filter(|path| path.starts_with("body")));
         let mut seen = BTreeSet::new();
