@@ -16,6 +16,7 @@ ENVELOPES = [*(("sqs", it) for it in SQS_ENVELOPES), ("rabbitmq", "message_id")]
 ONE_OPERATION, THIS_SET = "Is each set one operation", "Is this set one operation"
 SETS = "Sets of messages that may be copies:"
 IDEMPOTENT = "process one twice"
+PUBLISHED_TWICE = "published twice with two"
 
 
 def publish(

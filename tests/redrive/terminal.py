@@ -15,6 +15,7 @@ PROMPT = r" > $"
 USUAL = {
     "Continue with the export": "y",
     "Are these right": "y",
+    "published twice with two": "n",
     "process one twice": "y",
     "already cause a side effect": "n",
     "fix deployed": "y",

@@ -5,8 +5,10 @@ from publishes import ONE_OPERATION, consume, publish, questions
 from test_guided import fail, folder_of
 from test_guided_accounts import run
 from test_guided_groups import FACTS
+from test_possible_copies import assert_doubts
 
-from operator_shell import finish
+from brokers import SqsQueues
+from operator_shell import EXECUTE, Shell, finish
 from terminal import INTERRUPT
 
 PAYMENT = {"order_id": "o-1", "amount": 500}
@@ -42,3 +44,17 @@ def test_a_refund_whose_capture_was_sent_earlier_shows_its_attributes(shell, sqs
     fail_actions(sqs, "sns", "refund")
     [screen] = questions(run(shell, sqs, {ONE_OPERATION: INTERRUPT})[1])
     assert ("action.Value: refund" in screen, "not compared" in screen) == (True, True), screen
+
+
+def test_a_refund_with_the_id_of_a_redriven_capture_only_may_be_a_copy(shell: Shell, sqs: SqsQueues) -> None:
+    fail_actions(sqs, "raw", "capture", "refund")
+    run(shell, sqs, {FACTS: ["1", "y"], "Which field has": "body.order_id"})
+    _, output = run(shell, sqs)
+    assert (len(consume(sqs, sqs.source)), sqs.depth(sqs.dlq)) == (1, 1), output
+    assert_doubts(output.partition("Archive them only")[0])
+    assert_doubts((folder_of(shell) / "incident.md").read_text())
+
+    # Without the ledger, triage plans the refund, and only the script sees the capture.
+    shell.triage(sqs, operation="body.order_id")
+    for command in (("run", "plan"), EXECUTE):
+        assert_doubts(shell.run(sqs, *command, status=1))

@@ -11,7 +11,6 @@ from brokers import order
 from terminal import INTERRUPT, Terminal
 
 LIMIT = "cannot show a second publish"
-SOME = "only some copies are noticed"
 
 
 def only_orders_are_copies(screen):
@@ -81,18 +80,6 @@ def test_line_1_gives_the_limit_of_a_per_publish_id(shell, sqs, message, is_per_
     terminal.expect(FACTS)
     terminal.interrupt()
     assert (LIMIT in terminal.output.partition(" 1 ")[2].partition(" 2 ")[0]) == is_per_publish, terminal.output
-
-
-@pytest.mark.parametrize(
-    ("name", "is_warned"), [("event_id", True), ("id", True), ("order_id", True), ("idempotency_key", False)]
-)
-def test_line_1_says_that_only_some_copies_are_noticed_unless_the_id_is_a_key(shell, sqs, name, is_warned):
-    fail(sqs, [publish("raw", {name: new_id(), "order_number": 7, "amount": 5})])
-    terminal = Terminal(shell, sqs)
-    terminal.expect(FACTS)
-    terminal.interrupt()
-    line = terminal.output.partition(" 1 Field")[2].partition(" 2 Age")[0]
-    assert (f"body.{name}" in line, SOME in line, "order's own field" in line) == (True, is_warned, is_warned), line
 
 
 def test_the_orders_own_field_holds_a_copy_that_no_question_finds(shell, sqs):

@@ -153,15 +153,33 @@ def test_two_plans_that_chose_different_copies_send_one(shell: Shell, sqs: SqsQu
         (shell.folder / "export.json").write_text("\n".join(order))
         command = [str(shell.cli), "triage", "export.json", "--terms", "terms.json", "--plan", name]
         assert subprocess.run(command, cwd=shell.folder, capture_output=True).returncode == 1
-    assert (terms["version"], json.loads((shell.folder / "plan/plan.json").read_bytes())["version"]) == (3, 3)
+    assert (terms["version"], json.loads((shell.folder / "plan/plan.json").read_bytes())["version"]) == (3, 4)
     shell.run(sqs, "run", "other", "--execute")
     assert (" duplicate: " in shell.run(sqs, *EXECUTE, status=1), processed_orders(sqs)) == (True, ["o-1"])
 
 
-def test_without_the_answer_triage_and_its_plans_send_every_message(shell: Shell, sqs: SqsQueues) -> None:
+def test_without_the_term_triage_and_its_plans_send_one_copy(shell: Shell, sqs: SqsQueues) -> None:
+    fail_orders(sqs, "sns", ["o-1", "o-1"])
+    plan = shell.triage(sqs, operation="Body.MessageId")
+    assert (plan["version"], [it["may_be_copy"] for it in plan["held"]]) == (4, [True])
+    shell.run(sqs, *EXECUTE)
+    assert processed_orders(sqs) == ["o-1"]
+
+
+@pytest.mark.parametrize(("orders", "term"), [(["o-1", "o-1"], False), (["o-1", "o-2"], None)], ids=["no", "unasked"])
+def test_only_no_writes_the_term_as_false(shell: Shell, sqs: SqsQueues, orders: list[str], term: bool | None) -> None:
+    fail_orders(sqs, "sns", orders)
+    run(shell, sqs, {ONE_OPERATION: "n", "was processed?": INTERRUPT})
+    assert json.loads((folder_of(shell) / "round-1/terms.json").read_bytes()).get("hold-copies") is term
+    shell.follow_note(folder_of(shell) / "incident.md", *sqs.options())
+    assert processed_orders(sqs) == orders
+
+
+def test_with_the_term_false_triage_and_its_plans_send_every_message(shell: Shell, sqs: SqsQueues) -> None:
     for ledger in (False, True):
         fail_orders(sqs, "sns", ["o-1", "o-1"])
-        plan = shell.triage(sqs, operation="Body.MessageId", ledger=str(shell.ledger) if ledger else None)
+        path = str(shell.ledger) if ledger else None
+        plan = shell.triage(sqs, operation="Body.MessageId", hold_copies=False, ledger=path)
         assert (plan["version"], plan["held"]) == (1, [])
         assert "equal payloads" in (shell.folder / "plan/incident.md").read_text()
         shell.run(sqs, *EXECUTE)

@@ -7,7 +7,7 @@ import random
 
 import pytest
 from envelopes import WRAPPERS, new_id, now, sns
-from publishes import ONE_OPERATION, THIS_SET
+from publishes import ONE_OPERATION, PUBLISHED_TWICE, THIS_SET
 from test_guided import fail, folder_of
 from test_guided_groups import FACTS
 
@@ -127,7 +127,8 @@ def is_named(path, listed):
 def screens_of_each_set(shell, queues):
     path = "MessageAttributes.event_id.StringValue" if queues.broker == "sqs" else "properties.headers.event_id"
     terminal = Terminal(shell, queues)
-    terminal.answer((FACTS, "1"), ("Which field has", path), (FACTS, "y"), (ONE_OPERATION, "e"))
+    terminal.answer((FACTS, "1"), ("Which field has", path), (FACTS, "y"))
+    terminal.answer((PUBLISHED_TWICE, "n"), (ONE_OPERATION, "e"))
     screens = []
     while THIS_SET in (screen := terminal.read()[0]):
         screens.append(screen)

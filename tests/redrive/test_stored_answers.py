@@ -10,7 +10,7 @@ from unittest.mock import ANY
 import pytest
 from disturbance import hide
 from envelopes import unwrap
-from publishes import ONE_OPERATION, SETS, consume, questions, stamped
+from publishes import ONE_OPERATION, PUBLISHED_TWICE, SETS, consume, questions, stamped
 from sqs_gateway import gateway_to, lagging_at
 from stored import ANSWERS, restore_queues
 from test_copy_traces import ID, invocation
@@ -25,8 +25,12 @@ from terminal import INTERRUPT, Terminal
 FROM_CANARY = [PROCESSED, REST]
 FROM_AUTHOR = [*AUTHOR, APPROVE, PROCESSED]
 FROM_GROUP = [NO_EFFECT, FIXED, *FROM_AUTHOR]
+# Before version 8, nobody was asked this. A folder with a plan is not asked now.
+STABLE_ID = (PUBLISHED_TWICE, "n")
+FROM_ID = [STABLE_ID, *FROM_GROUP]
 
 BOTH_PAIRS = ["fare", "top-up", "fare", "top-up"]
+SENDS_COPIES: dict[str, object] = {"hold-copies": False}
 
 
 @dataclass(kw_only=True)
@@ -87,7 +91,7 @@ SAMPLES = {
         version=4,
         seed=500,
         already_sent=0,
-        prompts=[(ONE_OPERATION, "y"), *FROM_GROUP],
+        prompts=[STABLE_ID, (ONE_OPERATION, "y"), *FROM_GROUP],
         sent=["o-1", "o-2"],
         held=["o-2"],
     ),
@@ -105,7 +109,7 @@ SAMPLES = {
         version=5,
         seed=700,
         already_sent=0,
-        prompts=FROM_GROUP,
+        prompts=FROM_ID,
         sent=["o-1", "o-2"],
         held=["o-2", "o-1"],
         terms={"ttl": "36500d", "one-per-payload": True},
@@ -115,7 +119,7 @@ SAMPLES = {
         version=5,
         seed=800,
         already_sent=0,
-        prompts=[(ONE_OPERATION, "n"), *FROM_GROUP],
+        prompts=[STABLE_ID, (ONE_OPERATION, "n"), *FROM_GROUP],
         sent=["o-1", "o-2", "o-2"],
         held=["o-1"],
     ),
@@ -132,7 +136,7 @@ SAMPLES = {
         version=6,
         seed=1000,
         already_sent=0,
-        prompts=FROM_GROUP,
+        prompts=FROM_ID,
         sent=["o-1", "top-up", "top-up"],
         held=["o-1"],
         terms={"version": 4, "hold-copies": True, "not-copies": ANY},
@@ -142,13 +146,33 @@ SAMPLES = {
     "deli": Sample(version=7, seed=1300, already_sent=1, prompts=FROM_CANARY, sent=["op-1", "op-2", "op-3"]),
     # In these four, No meant that the messages are separate operations.
     "bus": Sample(version=7, seed=1400, already_sent=1, prompts=FROM_CANARY, sent=BOTH_PAIRS),
-    "tram": Sample(version=7, seed=1500, already_sent=0, prompts=FROM_GROUP, sent=BOTH_PAIRS),
-    "ferry": Sample(version=7, seed=1600, already_sent=0, prompts=FROM_GROUP, sent=BOTH_PAIRS),
-    "toll": Sample(version=7, seed=1700, already_sent=0, prompts=FROM_GROUP, sent=["fare", "top-up"]),
+    "tram": Sample(version=7, seed=1500, already_sent=0, prompts=FROM_ID, sent=BOTH_PAIRS, terms=SENDS_COPIES),
+    "ferry": Sample(version=7, seed=1600, already_sent=0, prompts=FROM_ID, sent=BOTH_PAIRS, terms=SENDS_COPIES),
+    "toll": Sample(version=7, seed=1700, already_sent=0, prompts=FROM_ID, sent=["fare", "top-up"], terms=SENDS_COPIES),
     # In these three, No meant that a message may repeat a side effect.
-    "tasks": Sample(version=7, seed=1800, already_sent=0, prompts=FROM_GROUP, sent=["o-2"], held=["o-1"]),
+    "tasks": Sample(version=7, seed=1800, already_sent=0, prompts=FROM_ID, sent=["o-2"], held=["o-1"]),
     "pings": Sample(version=7, seed=1900, already_sent=0, prompts=FROM_AUTHOR, sent=["op-1", "op-2"], held=["ping"]),
     "fanout": Sample(version=7, seed=2000, already_sent=0, prompts=FROM_AUTHOR, sent=["op-1"], held=["op-2", "op-2"]),
+    "grocer": Sample(
+        version=8,
+        seed=2100,
+        already_sent=0,
+        arguments=("--join", "provider.csv"),
+        prompts=[("verdict=taken", "y"), *[("verdict=refused", "n"), FIXED] * 2, *FROM_AUTHOR, PROCESSED],
+        sent=["o-2", "o-3"],
+        held=["o-1"],
+        terms={"version": 5, "operation": "body.order", "outcome-column": "provider.verdict"},
+    ),
+    "florist": Sample(
+        version=8,
+        seed=2200,
+        already_sent=0,
+        round=2,
+        arguments=("--join", "provider.csv"),
+        prompts=[("lists some of them by body.event_id", ""), AUTHOR[1]],
+        sent=[],
+        held=["o-1", "o-2", "o-3"],
+    ),
 }
 
 
@@ -169,6 +193,8 @@ def restore(shell, sqs, name):
     (shell.folder / "state").mkdir()
     for path in stored.glob(f"state/{dlq_name}-*"):
         shutil.copy(path, shell.folder / "state")
+    if "--join" in sample.arguments:
+        shutil.copy(stored / f"{name}-provider.csv", shell.folder / "provider.csv")
     export = folder / f"round-{sample.round}/export.json"
     return restore_queues(sqs, dlq_name, export, sample.already_sent, sample.seed)
 
@@ -211,7 +237,7 @@ def test_a_stored_folder_resumes_with_its_answers_and_sends_each_message_once(sh
     assert (consume_ids(sqs, *sources), consume_ids(sqs, sqs.dlq)) == (sample.sent, sample.held), output
 
     after = saved_answers(shell)
-    assert (before["version"], after["version"]) == (sample.version, 7)
+    assert (before["version"], after["version"]) == (sample.version, 8)
     assert before["current"]["answers"].items() <= after["current"]["answers"].items()
     terms = json.loads((folder_of(shell) / f"round-{sample.round}/terms.json").read_bytes())
     assert sample.terms.items() <= terms.items()
