@@ -42,6 +42,12 @@ fn a_report_whose_unused_column_is_in_a_windows_encoding_is_read() {
 }
 
 #[test]
+fn an_unreadable_column_is_not_proposed_as_the_outcome() {
+    let charges = Charges::new(&["op-1"]).with_report(in_windows_874("id,customer\nop-1,*\n"));
+    assert_eq!(charges.run("--json").json()["joins"][0]["outcome_path"], "has_row.provider");
+}
+
+#[test]
 fn a_report_whose_ids_or_statuses_are_in_a_windows_encoding_is_refused() {
     for (report, line) in [
         ("id,status\nop-1,declined\nop-2*,charged\n", 3),

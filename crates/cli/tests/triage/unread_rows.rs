@@ -112,6 +112,13 @@ fn outcomes_past_the_limit_share_a_group_that_no_answer_covers() {
 }
 
 #[test]
+fn the_outcome_column_can_come_before_the_ids() {
+    let charges = Charges::new(&["op-1"]).with_report("status,id\ndeclined,op-1\n");
+    let report = charges.with_terms(&json!({"outcome-column": "provider.status"})).run("--json").json();
+    assert_eq!(selected(&report, "provider.status"), [Some("declined".to_owned())]);
+}
+
+#[test]
 fn the_terms_can_name_another_outcome_column() {
     let ids = ["op-1", "op-2", "op-3", "op-4"];
     let report = "id,status,code\nop-1,ok,A\nop-2,ok,B\nop-3,ok,C\nop-4,ok,D\n";

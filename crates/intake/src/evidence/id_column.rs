@@ -41,8 +41,13 @@ pub(crate) fn settings(options: &Options, sources: &[Source<'_>]) -> Result<Sett
     if joins.iter().zip(&settings.joins).any(|(new, old)| new.id_column() != old.id_column()) {
         settings = Options { joins, ..options.clone() }.resolve()?;
     }
-    for join in &settings.joins {
-        join.check_ids()?;
+    // Until the operation ID is chosen, a draft sends nothing, and a file's IDs may be in a column that cannot be found yet.
+    let is_idempotent = settings.rules.blanket.statement.idempotent_consumer.is_some();
+    let awaits_operation_id = options.draft && settings.policy.operation.is_none() && !is_idempotent;
+    for (at, join) in settings.joins.iter().enumerate() {
+        if !(awaits_operation_id && unmatched.contains(&at)) {
+            join.check_ids()?;
+        }
         notices.extend(join.notices());
     }
     Ok(Settings { notices, ..settings })

@@ -60,16 +60,22 @@ pub(crate) fn paths(options: &Options, joins: &[Join]) -> Result<Vec<Path>, Erro
     Ok(named.into_iter().enumerate().map(or_proposal).collect())
 }
 
+/// They include the ID column, because which one that is may not be settled yet.
 fn choices(join: usize, file: &Join) -> impl Iterator<Item = Path> {
-    let columns = file.data_columns().map(move |(column, path)| Path::of_column(path, join, column));
+    let columns =
+        file.columns().iter().enumerate().map(move |(column, path)| Path::of_column(path, join, column));
     columns.chain([Path::has_row(join, file)])
 }
 
-/// The likeliest column. A file that has only IDs has no other outcome than a row.
+/// The likeliest column. A file that has only IDs, or unreadable text, has no other outcome than a row.
 fn proposal(join: usize, file: &Join) -> Path {
-    match file.data_columns().min_by_key(|(column, path)| Reverse(Likelihood::of(file, *column, path))) {
-        Some((column, path)) => Path::of_column(path, join, column),
-        None => Path::has_row(join, file),
+    let ranked =
+        file.data_columns().map(|(column, path)| (Reverse(Likelihood::of(file, column, path)), column, path));
+    match ranked.min() {
+        Some((Reverse(best), column, path)) if best.is_intact || best.signs > 0 => {
+            Path::of_column(path, join, column)
+        }
+        _ => Path::has_row(join, file),
     }
 }
 
