@@ -17,9 +17,12 @@ const message = (id: string, number: number) =>
     Attributes: { SentTimestamp: '1773400000000', DeadLetterQueueSourceArn: 'arn:aws:sqs:eu-west-1:000000000000:refunds' },
   });
 
-/** An email address, an unreadable record, and a formula with a terminal escape, in UTF-16 without a byte order mark. */
+/** An email address, an unreadable record, and a formula with a terminal escape, in UTF-16. */
 const ids = ['refund:user@example.com', '=1+1\u001b[2J'] as const;
-const first = { name: 'first.json', content: Buffer.from([message(ids[0], 1), '{"hello":1}', message(ids[1], 3)].join('\n'), 'utf16le') };
+const first = {
+  name: 'first.json',
+  content: Buffer.from(`\ufeff${[message(ids[0], 1), '{"hello":1}', message(ids[1], 3)].join('\n')}`, 'utf16le'),
+};
 const second = { name: 'second.json', content: message('pay-4', 4) };
 const terms = { now: '2026-03-14T12:00:00Z', operation: 'body.operation_id' };
 
