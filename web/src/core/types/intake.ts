@@ -14,7 +14,7 @@ export type BlockedGroup = {
 /** An agent's tool call. */
 export type CallView = { number: number; tool: string; arguments: string; outcome: string; error: string; flags: Array<string> };
 
-/** Messages with different IDs that may be copies of each other. */
+/** Messages that may be copies of each other. */
 export type CopySet = {
   /** The number and ID of its first messages. */
   messages: Array<[number, string | null]>;
