@@ -40,6 +40,8 @@ struct TriageMessage<'a> {
     reason: Option<&'static str>,
     /// The message's outcome in the overview, such as `duplicate`. Later versions add causes.
     cause: &'static str,
+    /// Whether it has that cause only if it is a copy of another message. It may be a separate operation, so do not discard it.
+    may_be_copy: bool,
     /// The index of the message's group in the overview.
     group: usize,
     warnings: Vec<&'static str>,
@@ -107,6 +109,7 @@ impl TriageAnalyzer {
             hold: row.stopped().map(|(gate, _)| gate.reason().code()),
             reason: row.stopped().map(|(_, reason)| reason.id()),
             cause: row.cause().id(),
+            may_be_copy: row.may_be_copy(),
             group: row.group(),
             warnings: row.warnings().map(|(code, _)| code).collect(),
         });

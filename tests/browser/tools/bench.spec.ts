@@ -1,5 +1,5 @@
 // Dead-letter triage as an on-call engineer uses it: from an export to an approved redrive plan.
-import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { truncateSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { MAX_MEGABYTES } from '../../../web/src/tools/triage/protocol.ts';
@@ -8,44 +8,17 @@ import { texts } from '../../../web/src/ui/text/language.ts';
 import { seeds } from '../hostile.ts';
 import { expect, replace, speak, testOf } from '../lab.ts';
 import { benchTexts } from '../words.ts';
+import { answer, button, download, drop, enter, fixture, group, totals } from './triage-steps.ts';
 
 const test = testOf('bench');
 const words = benchTexts.en;
 
 test.use({ viewport: { width: 1280, height: 800 } });
 
-const fixture = (path: string) => readFileSync(new URL(`../../intake/${path}`, import.meta.url), 'utf8');
 const incident = Object.fromEntries(['provider.csv', 'export.json', 'consumer-log.csv'].map((name) => [name, fixture(`incident/${name}`)]));
-
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const totals = (page: Page) => page.locator('.result h3');
-const group = (page: Page, name: string | RegExp) => page.locator('.group').filter({ hasText: name });
 
 /** Whether the browser would ask before leaving the page. */
 const warnsOnLeave = (page: Page) => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
-
-async function drop(page: Page, files: Record<string, string>): Promise<void> {
-  const dataTransfer = await page.evaluateHandle((files) => {
-    const transfer = new DataTransfer();
-    for (const [name, text] of Object.entries(files)) transfer.items.add(new File([text], name));
-    return transfer;
-  }, files);
-  await page.locator('.tool').dispatchEvent('drop', { dataTransfer });
-}
-
-async function enter(page: Page, label: string, value: string): Promise<void> {
-  await page.getByLabel(label, { exact: true }).fill(value);
-  await page.keyboard.press('Tab');
-}
-
-async function download(page: Page, name: string): Promise<Buffer> {
-  const started = page.waitForEvent('download');
-  await button(page, name).press('Enter');
-  return readFileSync(await (await started).path());
-}
-
-const answer = (page: Page, name: string | RegExp, term: 'fixed' | 'effect', label: string) =>
-  group(page, name).getByRole('radiogroup', { name: words.terms[term] }).getByRole('radio', { name: label, exact: true }).press(' ');
 
 test('a new user drops the three incident files, reaches 170 and downloads the plan', { tag: '@gate' }, async ({ page, opened }) => {
   await opened();
@@ -109,7 +82,10 @@ test('the sample gives 170 in one view, and any change withdraws the approval', 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await opened();
   await button(page, words.input.sample).click();
-  await expect(page.locator('.group mark')).toHaveText(['provider.status: not_charged', 'provider.status: charged']);
+  await expect(page.locator('.group mark', { hasText: 'provider' })).toHaveText([
+    'provider.status: not_charged',
+    'provider.status: charged',
+  ]);
   await expect(page.locator('.doubt')).toHaveCount(0);
   expect(await warnsOnLeave(page), 'the sample can be loaded again').toBe(false);
   await button(page, words.result.approve).click();
@@ -159,16 +135,16 @@ test('answers from an earlier grouping hold on conflict, until their rule is rem
   await opened();
   await button(page, words.input.sample).click();
   await page.locator('[data-term=by] summary').click();
-  await page.getByRole('checkbox', { name: 'provider.status' }).uncheck();
-  await expect(page.locator('.group')).toHaveCount(3);
-  await answer(page, 'card.charge', 'effect', 'No');
+  await page.getByRole('checkbox', { name: 'schema', exact: true }).uncheck();
+  await expect(group(page, 'order.v2')).toHaveCount(0);
+  await answer(page, 'status: charged', 'effect', 'No');
   await button(page, words.groups.showRules).click();
   await expect(totals(page)).toHaveText(words.result.ready('170', '130'));
   await page.locator('.rules button').last().click();
   await expect(button(page, words.groups.showRules)).toHaveCount(0);
   await button(page, words.clearAnswers).click();
   await expect(totals(page)).toHaveText('Redrive 0, hold 300');
-  await expect(page.locator('.group .open')).toHaveCount(6);
+  await expect(page.locator('.group .open')).toHaveCount(10);
 
   await test.step('any evidence file can contradict an answer', async () => {
     const ids = incident['provider.csv']?.match(/op-\d+/g) ?? [];
@@ -251,7 +227,7 @@ test('a path that no message has and a copy in another queue hold until each is 
   await button(page, words.result.approve).click();
   await expect(totals(page)).toHaveText('Redrive 4, hold 0');
   const files = unzipSync(await download(page, words.result.plan));
-  expect(JSON.parse(strFromU8(files['redrive-plan/plan.json'] ?? new Uint8Array())).version).toBe(2);
+  expect(JSON.parse(strFromU8(files['redrive-plan/plan.json'] ?? new Uint8Array())).version).toBe(4);
   expect(strFromU8(files['redrive-plan/incident.md'] ?? new Uint8Array())).toContain('expect-unmatched=body.typ');
 });
 

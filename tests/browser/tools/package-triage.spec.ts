@@ -27,10 +27,10 @@ const terms = {
   ] satisfies TriageRule[],
 };
 
+const engine = async () => (await import(`${dist}/package/engine.js`)) as typeof import('../../../web/src/entries/engine/headless.ts');
+
 async function analyze(options: TriageOptions = {}) {
-  const { analyzeDeadLetters } = (await import(
-    `${dist}/package/engine.js`
-  )) as typeof import('../../../web/src/entries/engine/headless.ts');
+  const { analyzeDeadLetters } = await engine();
   return analyzeDeadLetters(file('export.json'), { terms, joins: [file('provider.csv')], ...options });
 }
 
@@ -62,4 +62,39 @@ test('missing or unreadable evidence is an error', async () => {
   await expect(analyze({ terms: { ...terms, join: 'provider.csv' }, joins: [] })).rejects.toThrow('`joins`');
   const rules = [{ where: { type: undefined as never }, effect: 'none' as const }];
   await expect(analyze({ terms: { ...terms, rules } })).rejects.toThrow('undefined');
+});
+
+test('a message that a join lists is held unless a rule reads its row', async () => {
+  const { messages, overview } = await analyze({ terms: { ...terms, rules: [{ where: { type: 'card.charge' }, effect: 'none' }] } });
+  expect(overview.joins).toMatchObject([{ outcome_path: 'provider.status', matched_messages: 30 }]);
+  expect(messages.filter(({ reason }) => reason === 'unread_row')).toHaveLength(30);
+});
+
+test('possible copies are held and marked, unless the terms say that they are different operations', async () => {
+  const { analyzeDeadLetters } = await engine();
+  const message = (number: number) => ({
+    MessageId: `m-${number}`,
+    Body: JSON.stringify({ event_id: `evt-${number}`, order_id: 1001, type: 'invoice.create', schema: 'order.v2' }),
+    Attributes: { SentTimestamp: '1773462486040', DeadLetterQueueSourceArn: 'arn:aws:sqs:eu-west-1:000000000000:orders' },
+  });
+  const decide = async (others: object) => {
+    const stated = { ...terms, operation: 'body.event_id', unedited: true, rules: terms.rules.slice(0, 1), ...others };
+    const { messages } = await analyzeDeadLetters(JSON.stringify([message(1), message(2)]), { terms: stated });
+    return messages.map(({ cause, may_be_copy }) => (may_be_copy ? 'may be a copy' : cause));
+  };
+  expect(await decide({})).toEqual(['redrive', 'may be a copy']);
+  expect(await decide({ 'hold-copies': false })).toEqual(['redrive', 'redrive']);
+});
+
+test('Windows-874 is refused where a rule reads it, also if the caller has read it as UTF-8', async () => {
+  const thai = '\xaa\xd3\xc3\xd0';
+  const holding = { ...terms, rules: [...terms.rules, { where: { 'body.note': thai }, fixed: false }] };
+  const termsFile = Buffer.from(JSON.stringify(holding), 'latin1');
+  for (const given of [termsFile, termsFile.toString(), JSON.parse(termsFile.toString())])
+    await expect(analyze({ terms: given })).rejects.toMatchObject({ code: 'not_utf8', detail: { file: 'terms', line: 1 } });
+  const report = Buffer.from(`operation_id,status\nop-100846,${thai}\n`, 'latin1');
+  for (const content of [report, report.toString()]) {
+    const error = { code: 'not_utf8', detail: { file: 'provider.csv', line: 2 } };
+    await expect(analyze({ joins: [{ name: 'provider.csv', content }] })).rejects.toMatchObject(error);
+  }
 });

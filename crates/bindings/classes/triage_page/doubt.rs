@@ -2,16 +2,10 @@
 //!
 //! Evidence values are free text, so this is a warning for the operator and never changes a gate's result.
 
-use intake::{Effect, GroupValue, JoinSummary, MessageGroup, Overview};
+use super::is_has_row;
+use intake::{CommonStatus, Effect, GroupValue, JoinSummary, MessageGroup, Overview};
 use report::Options;
 use serde::Serialize;
-
-/// Statuses that report a finished operation.
-const COMPLETED: &str = "captured charged complete completed created credited delivered done fulfilled granted \
-    issued paid posted processed refunded sent settled shipped succeeded success successful transferred";
-
-/// Statuses of an operation that may have finished, or still may.
-const UNRESOLVED: &str = "in_flight in_progress pending processing timed_out timeout unknown";
 
 /// A reason to check a group's answer again.
 #[derive(Serialize)]
@@ -22,7 +16,7 @@ pub(super) struct EvidenceDoubt {
     kind: DoubtKind,
     /// The evidence file.
     file: String,
-    /// The column and its value; empty for a missing row.
+    /// The column and its value.
     evidence: String,
 }
 
@@ -46,13 +40,15 @@ pub(super) fn doubts(overview: &Overview, options: Options) -> Vec<EvidenceDoubt
         .filter_map(|(index, group)| {
             let found = group.values.iter().filter_map(|value| {
                 let join = overview.joins.iter().find(|join| is_from(value, join))?;
-                let kind = match &value.value {
-                    _ if value.no_row_in.is_some() => {
-                        lists_similar(join, group, overview).then_some(DoubtKind::MissingRow)
+                let kind = if lacks_row(value) {
+                    lists_similar(join, group, overview).then_some(DoubtKind::MissingRow)?
+                } else {
+                    match CommonStatus::of(&value.path, value.value.as_deref()?)? {
+                        CommonStatus::Completed => DoubtKind::Completed,
+                        CommonStatus::Unresolved => DoubtKind::Unresolved,
                     }
-                    status => status_kind(&value.path, status.as_deref()?),
                 };
-                Some((kind?, join, value))
+                Some((kind, join, value))
             });
             let (kind, join, value) = found.min_by_key(|(kind, ..)| *kind)?;
             let evidence = value.value.as_ref().map(|status| format!("{}: {status}", value.path));
@@ -63,18 +59,11 @@ pub(super) fn doubts(overview: &Overview, options: Options) -> Vec<EvidenceDoubt
 }
 
 fn is_from(value: &GroupValue, join: &JoinSummary) -> bool {
-    join.paths.contains(&value.path)
+    join.paths.contains(&value.path) || join.outcome_path == value.path
 }
 
-/// Classifies an evidence value. `status: charged` and `charged: true` both match; a partial match like `not_charged` does not.
-fn status_kind(path: &str, value: &str) -> Option<DoubtKind> {
-    let normalize = |text: &str| text.trim().to_ascii_lowercase().replace([' ', '-'], "_");
-    let (column, value) = (normalize(path.rsplit('.').next()?), normalize(value));
-    let is_set = ["true", "yes", "1"].contains(&value.as_str());
-    let status = if is_set { column.trim_start_matches("is_") } else { &value };
-    [(COMPLETED, DoubtKind::Completed), (UNRESOLVED, DoubtKind::Unresolved)]
-        .into_iter()
-        .find_map(|(statuses, kind)| statuses.split(' ').any(|it| it == status).then_some(kind))
+fn lacks_row(value: &GroupValue) -> bool {
+    value.no_row_in.is_some() || is_has_row(value) && value.value.as_deref() == Some("no")
 }
 
 /// Whether the evidence file has rows for a group that matches `group` in all other values. If not, a missing row is not
@@ -82,6 +71,6 @@ fn status_kind(path: &str, value: &str) -> Option<DoubtKind> {
 fn lists_similar(join: &JoinSummary, group: &MessageGroup, overview: &Overview) -> bool {
     overview.groups.iter().filter(|other| !other.values.is_empty()).any(|other| {
         let mut pairs = group.values.iter().zip(&other.values);
-        pairs.all(|(own, other)| if is_from(own, join) { other.no_row_in.is_none() } else { own == other })
+        pairs.all(|(own, other)| if is_from(own, join) { !lacks_row(other) } else { own == other })
     })
 }

@@ -1,7 +1,7 @@
 //! The triage page's view of one message: its gates, facts, body and redrive command.
 
-use super::{sentence, with_selected};
-use intake::{Analysis, Detail, Message};
+use super::{is_has_row, sentence, with_selected};
+use intake::{Analysis, Detail, GroupValue, Message};
 use lifecycle::Gate;
 use report::Options;
 use serde::Serialize;
@@ -22,6 +22,8 @@ pub(super) struct MessageView {
     /// The selector that matches this message in a rule; null if it has neither a message ID nor an operation ID.
     selector: Option<BTreeMap<&'static str, String>>,
     gates: Vec<GateView>,
+    /// Its outcome in each evidence file.
+    outcomes: Vec<GroupValue>,
     operation_id: Option<String>,
     sha256: Option<String>,
     age_seconds: Option<i64>,
@@ -74,6 +76,10 @@ impl MessageView {
         let failure = &message.failure;
         let error = [&failure.class, &failure.condition, &failure.message].into_iter().flatten();
         let decoded = message.body().and_then(intake::Body::as_base64);
+        let mut outcomes = analysis.evidence_outcomes(index);
+        for outcome in outcomes.iter_mut().filter(|it| !is_has_row(it)) {
+            outcome.value = outcome.value.as_deref().map(|value| options.display_field(&outcome.path, value));
+        }
         Some(MessageView {
             index,
             number: message.place.number,
@@ -81,6 +87,7 @@ impl MessageView {
             line: message.place.line,
             selector: key.map(|(path, id)| [(path, id.to_owned())].into()),
             gates: gates.collect(),
+            outcomes,
             operation_id: row.operation().map(|id| options.display(id)),
             sha256: row.sha256(),
             age_seconds: verdict.age_seconds,

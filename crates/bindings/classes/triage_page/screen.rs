@@ -1,10 +1,11 @@
 //! The view that the triage page renders, translated and redacted.
 
+use super::copies::{self, CopySet};
 use super::differences::DifferenceCache;
 use super::doubt::{EvidenceDoubt, doubts};
 use super::message::MessageView;
-use super::{id, sentence};
-use intake::{Analysis, Cause, Overview, Row, Selector, ToolCall};
+use super::{id, is_has_row, sentence};
+use intake::{Analysis, Cause, HOLD_COPIES, OUTCOME_COLUMN, Overview, Row, Selector, ToolCall};
 use report::Options;
 use report::triage::{cause_label, shared_reason};
 use serde::{Deserialize, Serialize};
@@ -12,11 +13,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const MESSAGES_PER_PAGE: usize = 10;
 
-/// How many tool calls and unreadable records are listed. Reports have all of them.
+/// How many tool calls, unreadable records and sets of possible copies are listed.
 const MAX_LISTED: usize = 200;
 
 /// The terms (named triage settings and stated facts) that the page shows.
-const TERMS: [&str; 28] = [
+const TERMS: [&str; 30] = [
     "operation",
     "ttl",
     "supports",
@@ -45,6 +46,8 @@ const TERMS: [&str; 28] = [
     "source",
     "ledger",
     "join",
+    OUTCOME_COLUMN,
+    HOLD_COPIES,
 ];
 
 /// The expanded group, and which of its messages are shown.
@@ -74,6 +77,8 @@ impl GroupFilter {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub(crate) struct TriageScreen {
     overview: Overview,
+    /// Whether the suggested operation ID is named as a key. Another field may get a new value in each publish.
+    suggests_key: bool,
     systems: BTreeSet<&'static str>,
     /// The terms that are set. Lists are separated by commas.
     terms: BTreeMap<&'static str, String>,
@@ -91,6 +96,8 @@ pub(crate) struct TriageScreen {
     differences: Vec<Option<Vec<String>>>,
     /// The groups whose answer about the side effect is at odds with the evidence.
     doubts: Vec<EvidenceDoubt>,
+    copies: Vec<CopySet>,
+    copy_set_count: usize,
     /// For each kind of warning: its sentence, the field of its first occurrence, and the number of occurrences.
     warnings: Vec<(String, String, usize)>,
     /// The file, line and problem of the first unreadable records.
@@ -146,7 +153,7 @@ impl TriageScreen {
         let mut overview = analysis.overview();
         let doubts = doubts(&overview, options);
         for group in &mut overview.groups {
-            for value in &mut group.values {
+            for value in group.values.iter_mut().filter(|it| !is_has_row(it)) {
                 let example = group.selector.as_ref().and_then(|it| it.example(&value.path));
                 let show = |it| options.display_kind(&value.path, Some(it), example.unwrap_or(it));
                 value.value = value.value.as_deref().map(show);
@@ -171,7 +178,9 @@ impl TriageScreen {
         let causes = overview.outcomes.iter().map(|outcome| outcome.cause);
         let reasons = overview.outcomes.iter().filter_map(|outcome| outcome.reason);
         let calls = analysis.tool_calls();
+        let sets = copies::sets(analysis);
         TriageScreen {
+            suggests_key: overview.likely_operation_path.as_deref().is_some_and(intake::is_named_as_key),
             systems: analysis.rows().iter().map(|row| row.system().name()).collect(),
             terms: terms.filter(|(_, value)| !value.is_empty()).collect(),
             rules: rules.collect(),
@@ -189,6 +198,8 @@ impl TriageScreen {
             unreadable_count: analysis.unreadable().len(),
             calls: calls.iter().take(MAX_LISTED).map(|call| CallView::new(call, options)).collect(),
             call_count: calls.len(),
+            copies: sets.iter().take(MAX_LISTED).map(|set| CopySet::new(set, analysis, options)).collect(),
+            copy_set_count: sets.len(),
             differences: cache.describe(analysis, overview.groups.len(), open_group, options),
             expanded,
             doubts,

@@ -42,16 +42,16 @@ impl TriageSetup {
         Ok(TriageSetup { options, language: from_js(language)? })
     }
 
-    /// Whether a file that starts with these bytes is a ledger.
+    /// Whether a file that starts with these bytes is a ledger, in any encoding.
     #[wasm_bindgen(js_name = isLedger)]
     pub fn is_ledger(bytes: &[u8]) -> bool {
-        Ledger::detect(bytes)
+        Ledger::detect(outline(bytes).as_bytes())
     }
 
-    /// Whether these bytes are a terms file with at least one term.
+    /// Whether these bytes are a terms file with at least one term, in any encoding.
     #[wasm_bindgen(js_name = isTerms)]
     pub fn is_terms(bytes: &[u8]) -> bool {
-        Terms::parse(Input::new("", bytes)).is_ok_and(|terms| terms != Terms::default())
+        Terms::parse(Input::new("", outline(bytes).as_bytes())).is_ok_and(|terms| terms != Terms::default())
     }
 
     /// Reads a terms file, applies the edits, and returns the edited file.
@@ -113,4 +113,11 @@ impl TriageSetup {
         }
         tool::failure(error.code(), &message, error.file(), error.line())
     }
+}
+
+/// A file's text without the NULs and invalid characters that another encoding leaves in it.
+///
+/// It only tells the kinds of file apart, so that the right parser gets the file and names the encoding in its error.
+fn outline(bytes: &[u8]) -> String {
+    scanner::decode(bytes).text.replace('\0', "").replace(char::REPLACEMENT_CHARACTER, "?")
 }

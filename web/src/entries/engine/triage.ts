@@ -14,7 +14,10 @@ type FieldValue = string | number | boolean | null;
 export interface TriageRule {
   /** Every path must match. A list matches any of its values, and `null` a missing or empty field. */
   where: { [path: string]: FieldValue | readonly FieldValue[] };
-  /** Whether an earlier attempt had its side effect. Only `none` passes. */
+  /**
+   * Whether an earlier attempt had its side effect. Only `none` passes. If a file in `joins` has a row for a message, some
+   * matching rule with `none` must select on that file, as with `provider.status` or `has_row.provider`.
+   */
   effect?: 'none' | 'happened' | 'unknown';
   [statement: string]: unknown;
 }
@@ -25,7 +28,7 @@ export interface TriageOptions {
   terms?: { rules?: readonly TriageRule[]; [name: string]: unknown } | string | Uint8Array | undefined;
   /** `--join` files. The column `status` of `provider.csv` becomes the path `provider.status`. */
   joins?: readonly { name: string; content: string | Uint8Array }[] | undefined;
-  /** The paths to group by, in place of those in `terms`. */
+  /** The paths to group by, in place of those in `terms`. The outcome column of each join always splits the groups too. */
   by?: string | readonly string[] | undefined;
   /** The contents of a `--ledger` file. */
   ledger?: string | Uint8Array | undefined;
@@ -33,7 +36,15 @@ export interface TriageOptions {
   system?: string | undefined;
 }
 
-const encode = (content: string | Uint8Array) => (typeof content === 'string' ? new TextEncoder().encode(content) : content);
+/**
+ * The bytes of terms, a ledger or a join. A file in another encoding that was read as UTF-8 has U+FFFD in place of its letters, so
+ * a rule that holds a message would match nothing. Those characters become invalid bytes again, which the core reports.
+ */
+function encode(content: string | Uint8Array): Uint8Array {
+  if (typeof content !== 'string') return content;
+  if (!content.includes('\ufffd')) return new TextEncoder().encode(content);
+  return new TextEncoder().encode(content.replaceAll('\ufffd', '\0')).map((byte) => byte || 0xff);
+}
 
 /** The decisions on one or more exports. */
 export class DeadLetterAnalysis {
@@ -115,7 +126,8 @@ function termsFile(terms: TriageOptions['terms'] = {}): Uint8Array {
 export async function analyze(inputs: Inputs, { terms, ledger, joins = [], by = [], ...rest }: TriageOptions): Promise<DeadLetterAnalysis> {
   await compile(init, source);
   const options = { now: Date.now() * 1000, terms: by.length > 0 ? { by: [by].flat().join(',') } : {}, ...defined(rest) };
+  const evidence = toFiles([joins].flat().map(({ name, content }) => ({ name, content: encode(content) })));
   return new DeadLetterAnalysis(
-    new TriageAnalyzer(...toFiles(inputs), options, termsFile(terms), ledger === undefined ? undefined : encode(ledger), ...toFiles(joins)),
+    new TriageAnalyzer(...toFiles(inputs), options, termsFile(terms), ledger === undefined ? undefined : encode(ledger), ...evidence),
   );
 }

@@ -12,7 +12,9 @@ import { controlBar } from '../../ui/shell/control-bar.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
 import { ToolShell } from '../../ui/shell/tool-shell.ts';
 import type { Context } from './context.ts';
+import { copiesPanel } from './copies-panel.ts';
 import { exportDrill, isDrillLink } from './drill.ts';
+import { pastedName, pastePanel } from './evidence-panel.ts';
 import { attachments, fileActions, removal, rulesList } from './files-panel.ts';
 import { callsPanel, warningsPanel } from './findings-panel.ts';
 import { formOfExport } from './form-sample.ts';
@@ -33,13 +35,16 @@ export class BenchLabElement extends ToolShell {
 
   @state() private redact = true;
   @state() private isDragging = false;
+  @state() private isPastingReport = false;
   /** The response to the last button pressed. */
   @state() private feedback: keyof BenchText['feedback'] | undefined;
 
   @query('.paste textarea') private textField!: HTMLTextAreaElement;
+  @query('.paste-report textarea') private reportField!: HTMLTextAreaElement;
   @query('[name=system]') private systemField!: HTMLSelectElement;
 
   #fileCount = 0;
+  #isAddingReport = false;
   /** The files last offered, which a bug report may need even if they were rejected. */
   #offered: InputFile[] = [];
   /** The drills that links have opened, by the ID of their export. */
@@ -125,19 +130,24 @@ export class BenchLabElement extends ToolShell {
     target?.focus();
   }
 
-  async #open(change: Change): Promise<void> {
+  /** Resolves to true if the core accepted the change. */
+  async #open(change: Change): Promise<boolean> {
     const session = this.#session;
     this.feedback = undefined;
     if (!(await session.change(change))) {
       await this.updateComplete;
       this.renderRoot.querySelector('.card > .problem')?.scrollIntoView({ block: 'nearest' });
-      return;
+      return false;
     }
-    if (change.start) this.systemField.value = '';
+    if (change.start) {
+      this.systemField.value = '';
+      this.isPastingReport = false;
+    }
     if (change.start === 'empty') this.textField.value = '';
     if (session.state.screen?.overview.total === 1 && !this.compact) await session.view({ group: 0, cause: null, page: 0, message: null });
     await this.updateComplete;
     this.focus();
+    return true;
   }
 
   #add(files: Omit<InputFile, 'id'>[]): void {
@@ -148,6 +158,26 @@ export class BenchLabElement extends ToolShell {
   }
 
   readonly #addFiles = (files: File[], kind?: FileKind): void => this.#add(files.map((content) => ({ name: content.name, content, kind })));
+
+  readonly #togglePaste = (): void => {
+    this.isPastingReport = !this.isPastingReport;
+    if (this.isPastingReport) void this.#focusOn('.paste-report textarea');
+  };
+
+  readonly #addPastedReport = async (): Promise<void> => {
+    // A second press must not add the same report under another name.
+    if (this.#isAddingReport) return;
+    this.#isAddingReport = true;
+    const field = this.reportField;
+    await this.#session.settled();
+    const name = pastedName(this.#session.state.inputs.files);
+    const isAdded = await this.#open({ add: [{ id: String(++this.#fileCount), name, kind: 'evidence', content: encode(field.value) }] });
+    this.#isAddingReport = false;
+    if (!isAdded) return;
+    field.value = '';
+    this.isPastingReport = false;
+    await this.#focusOn('.outcome-columns > :last-child select');
+  };
 
   readonly #drag = (event: DragEvent): void => {
     if (!event.dataTransfer?.types.includes('Files')) return;
@@ -236,7 +266,9 @@ export class BenchLabElement extends ToolShell {
     };
     const buttons = html`<div class="buttons">
       ${inputs.isSample && screen.rules.length > 0 && !this.compact ? html`<button @click=${clearAnswers}>${words.clearAnswers}</button>` : nothing}
-      ${fileButton(context, words.files.addEvidence, 'evidence')}${fileButton(context, words.files.addLedger, 'ledger')}
+      ${fileButton(context, words.files.addEvidence, 'evidence')}
+      <button aria-expanded=${this.isPastingReport} @click=${this.#togglePaste}>${words.evidence.paste}</button>
+      ${fileButton(context, words.files.addLedger, 'ledger')}
       <button @click=${() => this.#open({ start: 'empty' })}>${words.files.another}</button>
     </div>`;
     const { total, queues } = screen.overview;
@@ -261,13 +293,18 @@ export class BenchLabElement extends ToolShell {
       ${this.#bugReport(words, ofKind(session.state.inputs.files, 'export')[0])}
     </section>`;
     const actions = { approve: this.#approve, downloadPlan: this.#downloadPlan };
+    const problem = this.#problem(words);
+    const isPasteProblem = this.isPastingReport && session.problem?.file === pastedName(session.state.inputs.files);
+    const paste = { isOpen: this.isPastingReport, problem: isPasteProblem ? problem : nothing, add: this.#addPastedReport };
     return html`<section class="triage" tabindex="-1" aria-label=${words.messages(count(screen.overview.total))}>
+      ${pastePanel(context, paste)}
       ${this.#drill ? html`<p class="note">${words.drill.task}</p>` : nothing}
       ${callsPanel(context, screen)}
       ${this.collapsible(words.settings, settingsPanel(context, screen))}
       ${warningsPanel(context, screen)}
       ${groupsPanel(context, screen)}
-      ${resultPanel(context, screen, actions, [this.#problem(words), this.#feedback(words)])}
+      ${copiesPanel(context, screen)}
+      ${resultPanel(context, screen, actions, [isPasteProblem ? nothing : problem, this.#feedback(words)])}
       ${this.collapsible(words.files.title, files)}
     </section>`;
   }

@@ -6,6 +6,9 @@ import { count, withCode } from './format.ts';
 import { ofKind } from './protocol.ts';
 import type { BenchText } from './words.en.ts';
 
+/** The notices about possible copies, which the page asks about instead. */
+const askedNotices = ['equal_payloads', 'hold_copies'];
+
 const remainder = (listed: unknown[], total: number, words: BenchText) =>
   total > listed.length ? html`<p class="note">${words.findings.more(count(total - listed.length))}</p>` : nothing;
 
@@ -28,9 +31,13 @@ export function warningsPanel(context: Context, screen: TriageScreen): unknown {
   const missing = (['ledger', 'join'] as const)
     .filter((term) => session.value(term) && ofKind(session.state.inputs.files, term === 'join' ? 'evidence' : term).length === 0)
     .map((term) => findings.missingFile(session.value(term)));
+  const notices = screen.notices.flatMap((sentence, index) => {
+    const notice = screen.overview.notices[index];
+    return askedNotices.includes(notice?.code ?? '') ? [] : html`${withCode(sentence)}${expectButton(context, notice)}`;
+  });
   const items = [
     ...missing,
-    ...screen.notices.map((sentence, index) => [withCode(sentence), expectButton(context, screen.overview.notices[index])]),
+    ...notices,
     ...screen.warnings.map(([sentence, path, total]) => html`${withCode(sentence)} <code>${path}</code> (${words.messages(count(total))})`),
     ...screen.unreadable.map(([file, line, flaw]) => `${findings.unreadable(words.location(file, line))} ${flaw}`),
   ];

@@ -8,6 +8,7 @@ import { signs } from '../../ui/gate-signs.ts';
 import { icon } from '../../ui/shell/icon.ts';
 import type { Context } from './context.ts';
 import { count, duration } from './format.ts';
+import { describeValue } from './group-values.ts';
 import { byCause, toneOf } from './outcomes.ts';
 import { termField } from './settings-panel.ts';
 
@@ -22,7 +23,7 @@ function gateRow({ text, words }: Context, { gate, passes, reason, source }: Gat
   </li>`;
 }
 
-function messageDetails(context: Context, message: MessageView): TemplateResult {
+function messageDetails(context: Context, screen: TriageScreen, message: MessageView): TemplateResult {
   const words = context.words.message;
   const { number, selector, age_seconds: seconds } = message;
   const facts = [
@@ -35,8 +36,10 @@ function messageDetails(context: Context, message: MessageView): TemplateResult 
   // The redrive command reads the body from a file of this name.
   const saveBody = () => context.save({ kind: 'body', number }, 'body.bin', 'application/octet-stream');
   const fields = selector && messageTerms.map((term) => html`<div>${termField(context, term, selector)}</div>`);
+  const outcomes = message.outcomes.flatMap((value) => describeValue(value, screen, context.words));
   return html`<section class="message" aria-label=${words.title(number)}>
     <h3>${words.title(number)} <span class="note">${context.words.location(message.file, message.line)}</span></h3>
+    ${outcomes.map(({ text, isOutcome }) => html`<p>${isOutcome ? html`<mark>${text}</mark>` : text}</p>`)}
     <ol class="gates" aria-label=${context.text.gates.title}>${message.gates.map((gate) => gateRow(context, gate))}</ol>
     ${message.warnings.map((warning) => html`<p class="warning">${warning}</p>`)}
     <dl>${facts.map(([label, value]) => html`<dt>${label}</dt><dd><code>${value}</code></dd>`)}</dl>
@@ -48,7 +51,8 @@ function messageDetails(context: Context, message: MessageView): TemplateResult 
   </section>`;
 }
 
-export function groupDetails(context: Context, { expanded, causes }: TriageScreen, group: MessageGroup, filter: GroupFilter): unknown {
+export function groupDetails(context: Context, screen: TriageScreen, group: MessageGroup, filter: GroupFilter): unknown {
+  const { expanded, causes } = screen;
   if (!expanded) return nothing;
   const { groups } = context.words;
   const { page, pages, messages, selected } = expanded;
@@ -76,6 +80,6 @@ export function groupDetails(context: Context, { expanded, causes }: TriageScree
       ${pages > 1 ? pager : nothing}
       <button @click=${() => context.copy({ kind: 'ids', filter })}>${groups.copyIds}</button>
     </div>
-    ${selected ? keyed(selected.number, messageDetails(context, selected)) : nothing}
+    ${selected ? keyed(selected.number, messageDetails(context, screen, selected)) : nothing}
   </div>`;
 }

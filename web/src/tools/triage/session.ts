@@ -3,6 +3,7 @@ import workerUrl from 'core:tools/triage/bench-worker';
 import { type Calls, NotLoaded, Remote } from '../../core/remote.ts';
 import type { GroupFilter, TermEdit, TriageScreen } from '../../core/types/intake.ts';
 import type { TriageWorker } from './bench-worker.ts';
+import { outdatedAnswers } from './outdated-answers.ts';
 import {
   type Bytes,
   type Change,
@@ -10,6 +11,7 @@ import {
   type Inputs,
   noInputs,
   type Output,
+  ofKind,
   type Problem,
   type Progress,
   type State,
@@ -36,12 +38,16 @@ const draftKey = (term: string, selector: Selector) => JSON.stringify([term, sel
 
 const contentKey = ({ files, terms }: Inputs) => JSON.stringify([files.map(({ id }) => id), terms]);
 
+const exportsKey = ({ inputs }: State) => JSON.stringify(ofKind(inputs.files, 'export').map(({ id }) => id));
+
 export class Session {
   state: State = { inputs: noInputs, screen: null, expanded: null };
   systems: Systems = [];
   problem: Problem | undefined;
   /** How many messages the running action has read. */
   progress = 0;
+  /** Whether the last change cleared answers about the side effect, because their outcome column is no longer in use. */
+  hasClearedAnswers = false;
 
   readonly #host: Host;
   readonly #history: Inputs[] = [];
@@ -127,7 +133,9 @@ export class Session {
     const draft: Draft = { edit: { term, value, selector } };
     this.#drafts.set(key, draft);
     void this.#enqueue(async (client) => {
-      const problem = await this.#show(client, term === 'by' ? { expanded: null } : {}, { edits: [draft.edit] });
+      const problem = await this.#show(client, term === 'by' || term === 'outcome-column' ? { expanded: null } : {}, {
+        edits: [draft.edit],
+      });
       // A rule's field can be out of view, so its error is shown with the result.
       const isFieldError = problem && 'message' in problem && !selector;
       this.problem = isFieldError ? undefined : problem;
@@ -148,6 +156,7 @@ export class Session {
       const inputs = this.#history.at(-1);
       if (!inputs) return;
       this.problem = await this.#show(client, { inputs, expanded: null }, null);
+      this.hasClearedAnswers = false;
       this.#history.pop();
       this.#drafts.clear();
     });
@@ -169,12 +178,23 @@ export class Session {
 
   async #show(client: Calls<TriageWorker>, from: Partial<State>, change: Change | null): Promise<Problem | undefined> {
     const { inputs, expanded } = { ...this.state, ...from };
-    const result = await client.screen(inputs, expanded, change, this.#host.display());
+    let result = await client.screen(inputs, expanded, change, this.#host.display());
     if ('problem' in result) return result.problem;
-    if (change) this.#history.push(this.state.inputs);
+    const edits = change && !change.start ? this.#outdatedIn(result.ok) : [];
+    if (edits.length > 0) result = await client.screen(result.ok.inputs, null, { edits }, this.#host.display());
+    if ('problem' in result) return result.problem;
+    if (change) {
+      this.#history.push(this.state.inputs);
+      this.hasClearedAnswers = edits.some(({ term }) => term === 'effect');
+    }
     this.state = result.ok;
     if (this.state.screen) this.#host.decided(this.state.screen, change);
     return undefined;
+  }
+
+  #outdatedIn(next: State): TermEdit[] {
+    const { screen } = this.state;
+    return screen && next.screen && exportsKey(next) === exportsKey(this.state) ? outdatedAnswers(screen, next.screen) : [];
   }
 
   #enqueue<Value>(task: (client: Calls<TriageWorker>) => Promise<Value>): Promise<Value | undefined> {

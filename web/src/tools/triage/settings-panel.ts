@@ -62,12 +62,13 @@ export function termField({ session, words }: Context, term: Term, selector: Sel
   return html`<label class="field"><span>${words.terms[term]}</span>${control}</label>${error ? html`<p class="problem" role="alert">${error}</p>` : nothing}`;
 }
 
-function checkboxes({ session }: Context, term: Term, offered: string[], byDefault: string[] = []): unknown {
+function checkboxes({ session }: Context, term: Term, offered: string[], byDefault: string[] = [], omitted: string[] = []): unknown {
   const value = session.value(term);
-  const selected = value ? value.split(',').map((item) => item.trim()) : byDefault;
+  const isKept = (item: string) => !omitted.includes(item);
+  const selected = (value ? value.split(',').map((item) => item.trim()) : byDefault).filter(isKept);
   const toggle = (item: string, isOn: boolean) =>
     session.set(term, (isOn ? [...selected, item] : selected.filter((other) => other !== item)).join());
-  const items = [...new Set([...offered, ...selected])].sort();
+  const items = [...new Set([...offered.filter(isKept), ...selected])].sort();
   return repeat(items, String, (item) => checkbox(item, selected.includes(item), (isOn) => toggle(item, isOn)));
 }
 
@@ -77,11 +78,14 @@ function setting(context: Context, { overview }: TriageScreen, term: Term): Temp
     const schemas = overview.schemas.map(([schema]) => schema);
     return html`<fieldset><legend>${label}</legend><div class="options">${checkboxes(context, term, schemas)}</div></fieldset>`;
   }
-  if (term === 'by')
+  if (term === 'by') {
+    // An outcome column splits the groups in any case.
+    const outcomes = overview.joins.map((join) => join.outcome_path);
     return html`<fieldset><legend>${label}</legend><details>
       <summary class="button"><code>${overview.by.join(', ') || context.words.groups.all}</code></summary>
-      <div class="options">${checkboxes(context, term, overview.paths, overview.by)}</div>
+      <div class="options">${checkboxes(context, term, overview.paths, overview.by, outcomes)}</div>
     </details></fieldset>`;
+  }
   return termField(context, term);
 }
 
@@ -106,6 +110,7 @@ export function settingsPanel(context: Context, screen: TriageScreen): TemplateR
   const { session, words } = context;
   const { schemas, operation_paths, likely_operation_path: likely } = screen.overview;
   const main = mainTerms.filter((term) => term !== 'supports' || schemas.length > 0);
+  const suggestion = screen.suggests_key ? words.useOperation : words.useOperationIf;
   const acceptLikely = () => {
     session.set('operation', likely ?? '');
     context.focus('[data-term=ttl] input');
@@ -114,7 +119,7 @@ export function settingsPanel(context: Context, screen: TriageScreen): TemplateR
     ${fields(context, screen, [...main, ...[...otherTerms, ...fileTerms].filter((term) => isPromoted(screen, term))])}
     <datalist id="operation-paths">${operation_paths.map(([path]) => html`<option value=${path}></option>`)}</datalist>
     <datalist id="creation-times"><option value="dead_letter_time">${words.deadLetterTime}</option></datalist>
-    ${likely && !session.value('operation') ? html`<div><button class="link" @click=${acceptLikely}>${words.useOperation(likely)}</button></div>` : nothing}
+    ${likely && !session.value('operation') ? html`<div><button class="link" @click=${acceptLikely}>${suggestion(likely)}</button></div>` : nothing}
   </section>`;
 }
 

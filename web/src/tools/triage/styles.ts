@@ -22,6 +22,15 @@ const triageStyles = css`
     gap: 0.3rem;
     padding: 0.5rem 1rem;
   }
+  .lab-heading hgroup {
+    flex-basis: 24rem;
+  }
+  .card[hidden] {
+    display: none;
+  }
+  .paste-report textarea {
+    white-space: pre;
+  }
   .dragging {
     outline: 3px dashed var(--hand);
     outline-offset: 4px;
@@ -192,6 +201,30 @@ const triageStyles = css`
     background: var(--aside-soft);
     border-color: var(--aside);
   }
+  .triage .groups {
+    gap: 0;
+  }
+  .outcome-columns, .outcome-columns label {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.2rem 1.5rem;
+    align-items: center;
+    min-width: 0;
+    font-size: 0.88rem;
+  }
+  .outcome-columns label {
+    gap: 0 0.5rem;
+    margin-block-end: 0.2rem;
+  }
+  .copies {
+    font-size: 0.92rem;
+  }
+  .copies .scrolls {
+    max-height: 8rem;
+  }
+  .copies .segments {
+    justify-self: start;
+  }
   table {
     width: 100%;
     border-collapse: collapse;
@@ -203,7 +236,7 @@ const triageStyles = css`
   tbody tr {
     border-block-start: 1px solid var(--line);
   }
-  tbody :is(.doubt, .differences) {
+  tbody :is(.doubt, .differences, .advice) {
     border: 0;
   }
   .differences td {
@@ -261,7 +294,10 @@ const triageStyles = css`
     flex-wrap: nowrap;
   }
   .group th {
-    width: 33%;
+    width: 37%;
+  }
+  .group small:has(mark) {
+    line-height: 1.8;
   }
   .group > :last-child {
     width: 25%;
@@ -390,7 +426,7 @@ const triageStyles = css`
       inset-block-end: 0;
       border-color: var(--line-strong);
     }
-    .groups :is(button, input, select, summary) {
+    :is(.groups, .copies) :is(button, input, select, summary, .scrolls) {
       scroll-margin-block-end: 13rem;
     }
   }
