@@ -16,6 +16,7 @@ mod cron_verdicts;
 mod documented;
 mod durations;
 mod framework;
+mod incidents;
 mod program;
 mod reference;
 mod settings;
