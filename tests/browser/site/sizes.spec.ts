@@ -54,13 +54,20 @@ const filesIn = (folder: string): string[] =>
 
 const sum = (sizes: Iterable<number>): number => [...sizes].reduce((all, size) => all + size, 0);
 
+/** The most bytes that a visit may load. About 100 KB of each tool's module is `encoding_rs`. */
+function visitLimit(name: LabName): number {
+  if (name === 'settings') return 1_050_000;
+  if (name === 'code') return 800_000;
+  return [...tools, 'cases'].includes(name) ? 900_000 : 320_000;
+}
+
 /** A finished drill, which also loads whatever only the debrief needs. */
 const DEBRIEF = '2.incident.l~c..p.payments-v2-7';
 
 /** The first of what is asked for only when the picture stands. */
 const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
 
-test('every page opens without an error; the main lab’s first load is at most 150 KB, a visit to a teaching page 320 KB, and to a tool, its cases or the code editor 800 KB, or 950 KB with the source parsers', { tag: '@gate' }, async ({ page }) => {
+test('every page opens without an error; the main lab’s first load is at most 150 KB, a visit to a teaching page 320 KB, to the code editor 800 KB, and to a tool or its cases 900 KB, or 1,050 KB with the source parsers', { tag: '@gate' }, async ({ page }) => {
   const heard = listen(page);
   const all = await loaded(page, './', 'lifecycle');
   console.table(Object.fromEntries(all));
@@ -80,8 +87,7 @@ test('every page opens without an error; the main lab’s first load is at most 
     console.log(`${name}: whole visit ${sum(visit.values())} bytes`);
     console.table(Object.fromEntries(own));
     expect(own.some(([file]) => file.startsWith(`/assets/${wasm}_bg`)), name).toBe(true);
-    const toolLimit = name === 'settings' ? 950_000 : 800_000;
-    expect(sum(visit.values()), name).toBeLessThanOrEqual([...tools, 'cases', 'code'].includes(name) ? toolLimit : 320_000);
+    expect(sum(visit.values()), name).toBeLessThanOrEqual(visitLimit(name));
   }
   for (const file of [...overviews.map((name) => `${name}.html`), lessonPage('th'), lessonPage('en')]) {
     await page.goto(`./${file}`);
