@@ -4,7 +4,7 @@ use super::context::Source;
 use super::plan_directory::PlanDirectory;
 use super::{Arguments, Context, Error, Status, Subcommand, flag};
 use crate::host::Stream;
-use intake::{Analysis, Join, Ledger, Options, Terms};
+use intake::{Analysis, Input, Join, Ledger, Options, Terms};
 use report::triage::{self, plan};
 use report::{Catalog, Format};
 use std::collections::BTreeSet;
@@ -178,17 +178,16 @@ pub(super) fn read_evidence(
     Ok(evidence)
 }
 
-/// An error with an excerpt of the source that it names.
+/// An error with its location, and an excerpt if the file is among `sources`.
 pub(super) fn diagnostic<'a>(
     error: &intake::Error,
     sources: impl IntoIterator<Item = &'a Source>,
     context: &Context<'_>,
 ) -> Error {
     let diagnostic = translated(error.code(), &triage::error(error, context.options.language));
-    match sources.into_iter().find(|source| error.file() == Some(&source.name)) {
-        Some(source) => diagnostic.at(source.input(), error.line(), None),
-        None => diagnostic,
-    }
+    let Some(file) = error.file() else { return diagnostic };
+    let source = sources.into_iter().find(|source| source.name == file);
+    diagnostic.at(source.map_or(Input::new(file, b""), Source::input), error.line(), None)
 }
 
 /// An error whose sentence comes from the `report` crate.

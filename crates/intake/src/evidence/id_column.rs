@@ -43,7 +43,8 @@ pub(crate) fn settings(options: &Options, sources: &[Source<'_>]) -> Result<Sett
     }
     // Until the operation ID is chosen, a draft sends nothing, and a file's IDs may be in a column that cannot be found yet.
     let is_idempotent = settings.rules.blanket.statement.idempotent_consumer.is_some();
-    let awaits_operation_id = options.draft && settings.policy.operation.is_none() && !is_idempotent;
+    let lacks_operation_id = settings.policy.operation.is_none() && !is_idempotent;
+    let awaits_operation_id = options.draft && (lacks_operation_id || options.is_operation_proposed);
     for (at, join) in settings.joins.iter().enumerate() {
         if !(awaits_operation_id && unmatched.contains(&at)) {
             join.check_ids()?;

@@ -41,6 +41,9 @@ pub struct Options {
     /// Whether `error` in the term `by` ignores IDs, times and counters, as the default groups do.
     #[serde(skip)]
     pub masks_errors: bool,
+    /// Whether a draft's operation ID is only a proposal. An evidence file that it does not match is then not checked yet.
+    #[serde(skip)]
+    pub is_operation_proposed: bool,
 }
 
 /// Validated options, with the terms applied.

@@ -145,7 +145,8 @@ impl Incident<'_> {
         triage.regroup().map_err(|it| self.invalid(&it))?;
         let replaced = &self.folder.progress.replaced_operations;
         triage.lost_rows = lost_rows::find(triage, replaced).map_err(|it| self.invalid(&it))?;
-        Ok(())
+        triage.options.is_operation_proposed = false;
+        triage.analysis.update(&triage.options).map_err(|it| self.invalid(&it))
     }
 
     fn decide(&mut self, triage: &mut Triage<'_>) -> Result<Vec<Step>, Error> {

@@ -34,6 +34,7 @@ impl<'a> Triage<'a> {
         options.now = Some(context.host.now());
         // The author is asked last.
         options.draft = true;
+        options.is_operation_proposed = true;
         // Possible copies are not held before their question, which must show what each answer would send.
         options.terms.set(HOLD_COPIES, "no").map_err(invalid)?;
         options.masks_errors =
