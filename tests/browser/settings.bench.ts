@@ -41,7 +41,7 @@ test('the first finding of many settings', async ({ page }) => {
         if (!said?.isConnected) throw new Error('there is no verdict');
         const seen = performance.now() - start;
         const { analysis } = ((await step) as CustomEvent<{ answer: Pick<ConfigScreen, 'analysis'> }>).detail.answer;
-        return { answered: time, seen, flagged: analysis?.queues.filter(({ diagnostics }) => diagnostics.some(({ rule }) => rule === 'run_outlives_lease')).length };
+        return { answered: time, seen, flagged: analysis?.queues.filter(({ diagnostics }) => diagnostics.some(({ rule }) => rule === 'deploy_refused')).length };
       }, { text, verdict: en.answer.title }),
     );
   }
