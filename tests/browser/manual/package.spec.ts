@@ -36,7 +36,7 @@ test('what is packed is what belongs', { tag: '@gate' }, () => {
   expect(Object.keys({ ...built, ...packed }).filter((path) => packed[path] !== built[path])).toEqual([]);
   const docs = Object.keys(contents(fileURLToPath(new URL('../../../docs', import.meta.url)))).map((name) => `docs/${name}`);
   expect(paths.filter((path) => !/^(engine\/|labs\/.*\.js$)/.test(path)).sort()).toEqual(
-    [...docs, 'EMBEDDING.md', 'LICENSE-APACHE', 'LICENSE-MIT', 'LICENSE-WHATWG', 'README.md', 'custom-elements.json', 'dlq-lab.d.ts', 'dlq-lab.js', 'engine.js', 'package.json', 'react.d.ts', 'terminal.js', 'vue.d.ts'].sort(),
+    [...docs, 'CHANGELOG.md', 'EMBEDDING.md', 'LICENSE-APACHE', 'LICENSE-MIT', 'LICENSE-WHATWG', 'README.md', 'custom-elements.json', 'dlq-lab.d.ts', 'dlq-lab.js', 'engine.js', 'package.json', 'react.d.ts', 'terminal.js', 'vue.d.ts'].sort(),
   );
   // Each machine is a file of its own, and each has types that a program can come to.
   const parts = paths.filter((path) => path.startsWith('engine/'));
