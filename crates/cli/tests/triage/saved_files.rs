@@ -100,6 +100,10 @@ fn a_second_header_is_refused_unless_it_repeats_the_first() {
         .assert_prints(2, &["second_header", "provider.csv:4"]);
     let renamed = "id,status\nop-1,declined\nResult,Order ID\ncharged,op-2\n";
     two_charges(renamed).run("").assert_prints(2, &["second_header", "provider.csv:3"]);
+    let in_thai = "id,status\nop-1,declined\nสถานะ,เลขที่\ncharged,op-2\n";
+    two_charges(in_thai).run("").assert_prints(2, &["second_header", "provider.csv:3"]);
+    let with_footer = "id,status\nop-1,declined\nSigned,Accounts\nop-2,charged\nop-9,charged\n";
+    assert_eq!(reasons(&two_charges(with_footer).run("--json")), ["sent", "effect_happened"]);
     let repeated = "id,status\nop-1,declined\nid,status\nop-2,charged\n";
     assert_eq!(reasons(&two_charges(repeated).run("--json")), ["sent", "effect_happened"]);
 }
@@ -113,9 +117,10 @@ fn numbers_that_a_spreadsheet_formatted_hold_their_messages() {
 }
 
 /// An ID, and what a spreadsheet or a word processor makes of it.
-const REWRITES: [[&str; 2]; 8] = [
+const REWRITES: [[&str; 2]; 9] = [
     ["1000", "1,000"],
     ["1000", "1000.00"],
+    ["1000", "๑๐๐๐"],
     ["1234567", "1.234.567"],
     ["1000", "'1000"],
     ["op-7", "op\u{2013}7"],

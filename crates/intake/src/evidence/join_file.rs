@@ -18,6 +18,8 @@ const ROW_COUNTERS: [&str; 7] = ["#", "no", "no.", "row", "line", "index", "р╕ер
 pub(super) struct Table {
     pub(super) headings: Vec<String>,
     pub(super) header_line: u32,
+    /// The first later line that could be a header too, although it has no known heading.
+    pub(super) possible_header_line: Option<u32>,
     /// The cells of each line above the header.
     pub(super) skipped: Vec<Vec<String>>,
     /// The data rows, in file order.
@@ -89,12 +91,15 @@ impl Table {
         let mut damaged_at: Vec<_> = headings.iter().map(|it| damage(it, header_line)).collect();
         let (mut rows, mut quoted_cells) =
             (Vec::new(), header.quoted_cells(header.record, header_line, &layout));
-        let mut follows_digits = false;
+        let (mut follows_digits, mut possible_header_line) = (false, None);
         for (line, record) in records {
             let record =
                 record.filter(|it| header.fits(it)).ok_or_else(|| error_at(ErrorKind::JoinRow, line))?;
             if header.is_other_header(&record, follows_digits) {
                 return Err(error_at(ErrorKind::SecondHeader, line));
+            }
+            if follows_digits && header.could_be_other_header(&record) {
+                possible_header_line.get_or_insert(line);
             }
             follows_digits = has_digits(record.as_slice());
             quoted_cells.extend(header.quoted_cells(&record, line, &layout));
@@ -105,7 +110,15 @@ impl Table {
             }
             rows.push(TableRow { cells, line });
         }
-        Ok(Table { headings, header_line, skipped: layout.skipped, rows, quoted_cells, damaged_at })
+        Ok(Table {
+            headings,
+            header_line,
+            possible_header_line,
+            skipped: layout.skipped,
+            rows,
+            quoted_cells,
+            damaged_at,
+        })
     }
 
     /// The first column, unless that numbers the rows.
@@ -158,8 +171,17 @@ impl<'a> Header<'a> {
         let is_heading = |cell: &&str| self.headings.contains(cell) && !is_damaged(cell);
         let repeats_headings = cells().filter(is_heading).nth(1).is_some();
         let looks_like_header = follows_digits && !has_digits(record.as_slice()) && cells().any(names_an_id);
-        let is_same = || cells().zip(&self.cells).all(|(cell, heading)| cell == *heading);
-        (repeats_headings || looks_like_header) && !is_same()
+        (repeats_headings || looks_like_header) && !self.is_repeated_by(record)
+    }
+
+    /// Whether a record has several words and no number, as a header in any language does.
+    fn could_be_other_header(&self, record: &StringRecord) -> bool {
+        let has_several_cells = || record.iter().filter(|cell| !clean(cell).is_empty()).nth(1).is_some();
+        !has_digits(record.as_slice()) && has_several_cells() && !self.is_repeated_by(record)
+    }
+
+    fn is_repeated_by(&self, record: &StringRecord) -> bool {
+        record.iter().zip(&self.cells).all(|(cell, heading)| clean(cell) == *heading)
     }
 
     fn quoted_cells(&self, record: &StringRecord, line: u32, layout: &Layout) -> Vec<QuotedCell> {

@@ -2,7 +2,7 @@
 
 use crate::error::{Error, ErrorKind};
 use crate::evidence::join::{Join, MatchedRows};
-use crate::evidence::join_file::QuotedCell;
+use crate::evidence::join_file::{QuotedCell, TableRow};
 use crate::evidence::similar_id::{SPREADSHEET_DIGITS, SimilarIds, spreadsheet_forms};
 use serde::Serialize;
 use std::cell::OnceCell;
@@ -49,6 +49,8 @@ pub(crate) struct JoinTally<'a> {
     quoted_ids: SimilarIds,
     /// The first line whose quote hides the row of a message.
     stray_quote: Option<u32>,
+    /// The line of a header below which an unmatched row has a message's ID in another column.
+    second_header: Option<u32>,
 }
 
 impl<'a> JoinTally<'a> {
@@ -74,6 +76,7 @@ impl<'a> JoinTally<'a> {
             quoted_ids: SimilarIds::new(quoted.iter().map(|it| it.text.as_str())),
             quoted,
             stray_quote: None,
+            second_header: None,
         }
     }
 
@@ -123,8 +126,16 @@ impl<'a> JoinTally<'a> {
         if unmatched.is_empty() {
             return;
         }
+        let join = self.join;
+        let header_line = join.table.possible_header_line;
+        let rows = (0..join.row_count()).filter(|at| !self.is_matched[*at]).map(|at| join.row(at));
+        let below_header = rows.filter(|row| header_line.is_some_and(|line| row.line > line));
+        let other_cells: BTreeSet<&str> = below_header.flat_map(TableRow::cells).collect();
         let mut lowercase = String::new();
         for id in ids {
+            if other_cells.contains(id) {
+                self.second_header = header_line;
+            }
             id.trim().clone_into(&mut lowercase);
             lowercase.make_ascii_lowercase();
             self.recased.extend(unmatched.get(&lowercase));
@@ -141,6 +152,9 @@ impl<'a> JoinTally<'a> {
         }
         if let Some(line) = self.stray_quote {
             return Err(join.error(ErrorKind::StrayQuote, &line.to_string(), line));
+        }
+        if let Some(line) = self.second_header {
+            return Err(join.error(ErrorKind::SecondHeader, &line.to_string(), line));
         }
         // A rounded ID is ambiguous even if it equals another message's ID.
         let is_rounded = |row: usize| join.id(row).trim_end_matches('0').len() <= SPREADSHEET_DIGITS;

@@ -102,6 +102,8 @@ fn as_typed(character: char) -> Option<char> {
         | '\u{feff}' => None,
         '\u{2010}'..='\u{2015}' | '\u{2212}' => Some('-'),
         '\u{2018}' | '\u{2019}' => Some('\''),
+        // A spreadsheet can format a number with Thai digits.
+        '๐'..='๙' => char::from_digit(u32::from(character) - u32::from('๐'), 10),
         _ if character.is_whitespace() => Some(' '),
         _ => Some(character),
     }
