@@ -73,9 +73,15 @@ impl<'a> Samples<'a> {
                 .extend(analysis.errors.extract_if(.., |it| self.is_discovered(&it.file)));
         }
         for error in analysis.errors.iter_mut().chain(&mut analysis.warnings) {
-            error.is_unread =
-                matches!(error.kind, ErrorKind::CdkSource | ErrorKind::AmqpSource | ErrorKind::UnreadQueue)
-                    && !(self.is_discovered(&error.file) && self.is_in_sample_directory(&error.file));
+            let is_sample = self.is_discovered(&error.file) && self.is_in_sample_directory(&error.file);
+            error.is_unread = !is_sample
+                && matches!(
+                    error.kind,
+                    ErrorKind::CdkSource
+                        | ErrorKind::AmqpSource
+                        | ErrorKind::UnreadQueue
+                        | ErrorKind::Utf16WithoutBom
+                );
         }
         let is_unparsed = |kind: ErrorKind| {
             kind.is_syntax() || matches!(kind, ErrorKind::TooLarge | ErrorKind::Utf16WithoutBom)

@@ -52,6 +52,14 @@ fn utf16_without_a_byte_order_mark_is_an_error_if_it_may_hide_a_queue() {
         repository.run(".").assert_prints(status, &[name, "Save it as UTF-8"]);
         repository.run(name).assert_prints(2, &[name, "Save it as UTF-8"]);
     }
+    for (name, text) in [
+        ("handler.py", "def handler(event, context):\n    return {'batchItemFailures': []}\n"),
+        ("stack.ts", "import * as sqs from 'aws-cdk-lib/aws-sqs';\nnew sqs.Queue(this, 'a');\n"),
+    ] {
+        let repository = Repository::new(&[("main.tf", CLEAN)]);
+        repository.write(name, utf16(text));
+        repository.run(". --strict").assert_prints(1, &[name, "Save it as UTF-8", "The check is incomplete"]);
+    }
     let repository = Repository::new(&[("main.tf", CLEAN)]);
     repository.write("labels.json", utf16("{\"save\": \"Save\"}"));
     repository.run(".").assert_prints(0, &["No issues found"]);
