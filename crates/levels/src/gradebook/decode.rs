@@ -27,11 +27,12 @@ pub(super) fn decode(bytes: &[u8]) -> Result<(String, Encoding), Refusal> {
         return Err(Refusal::Workbook);
     }
     let decoded = scanner::decode(bytes);
+    let error_follows_ascii = decoded.invalid_at.and_then(|at| bytes.get(..at)).is_some_and(<[u8]>::is_ascii);
     let (text, encoding) = match (decoded.invalid_at.map(|_| guess(bytes)), decoded.encoding) {
         (None, scanner::Encoding::Utf8) => (decoded.text, Encoding::Utf8),
         (None, _) => (decoded.text, Encoding::Utf16),
-        // The file is truncated inside a character.
-        (Some(it), _) if it == UTF_8 => (decoded.text, Encoding::Utf8),
+        // The file is truncated inside a character. After only ASCII, it may instead end in a code page's `é`.
+        (Some(it), _) if it == UTF_8 && !error_follows_ascii => (decoded.text, Encoding::Utf8),
         (Some(it), _) if it == WINDOWS_874 && !decoded.has_bom => (it.decode(bytes).0, Encoding::Windows874),
         // A few names are too little text to tell other code pages apart.
         (Some(_), _) => return Err(Refusal::UnknownEncoding),

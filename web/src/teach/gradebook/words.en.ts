@@ -26,8 +26,7 @@ export const words = {
   refusals: (bytes: number, lines: number, students: number): Record<Refusal, string> => ({
     too_large: `This input is too large, so none of it was graded. The limits are ${bytes / 1e6} MB, ${counted(lines, 'line')} and ${counted(students, 'student')}. Split it by class.`,
     workbook: 'This is a workbook or an archive. Copy its cells and paste them here, or save the sheet as CSV UTF-8.',
-    unknown_encoding:
-      'This file is not text in UTF-8, Thai Windows-874, or UTF-16 with a byte order mark. Save it as CSV UTF-8, or paste its cells here.',
+    unknown_encoding: 'The encoding of this file was not recognized. Save it as CSV UTF-8, or paste its cells here.',
   }),
   limits:
     'Codes are replayed in your browser, and nothing is uploaded or stored. A code proves that its steps solve the exercise, not who took them. The name in a hand-in is what the student typed; it is not authenticated. The input limit is 10 MB.',

@@ -253,6 +253,7 @@ fn files_are_decoded_or_refused_with_the_cause() {
     }
     let refusal = |bytes: &[u8]| Gradebook::read(bytes, &Options::default()).err();
     assert_eq!(refusal(b"Jos\xe9,code"), Some(Refusal::UnknownEncoding));
+    assert_eq!(refusal(b"6502,Jos\xe9"), Some(Refusal::UnknownEncoding));
     let without_bom: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
     assert_eq!(refusal(&without_bom), Some(Refusal::UnknownEncoding));
     assert_eq!(refusal(b"\xef\xbb\xbf\xc1\xd2\xc5\xd5,code"), Some(Refusal::UnknownEncoding));
