@@ -147,7 +147,9 @@ fn translate(error: &clap::Error, first: Option<&String>) -> Error {
     let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
     let (argument, value) = (context(ContextKind::InvalidArg), context(ContextKind::InvalidValue));
     let typed = [context(ContextKind::InvalidSubcommand), argument.clone()];
-    let synonym = SYNONYMS.into_iter().find(|(word, _)| typed.iter().any(|it| it == word));
+    // The only flag among them is triage's.
+    let applies = |word: &str| !word.starts_with('-') || first.is_some_and(|it| it == "triage");
+    let synonym = SYNONYMS.into_iter().find(|(word, _)| applies(word) && typed.iter().any(|it| it == word));
     let translated = match error.kind() {
         ErrorKind::InvalidSubcommand => {
             Error::new("no_such_command", context(ContextKind::InvalidSubcommand))

@@ -93,6 +93,7 @@ fn usage_errors_have_a_code_and_a_next_step_in_both_languages() {
         ("crontab --json", "no_such_command", "`cron`"),
         ("triage --letter 1", "no_such_option", "`--message`"),
         ("triage --letter=1", "no_such_option", "`--message`"),
+        ("config --letter 1", "no_such_option", "--help"),
         ("--json triage", "no_such_command", "--help"),
         ("triage --aproved", "no_such_option", "`--approved`"),
         ("triage --\u{1b}[2J", "no_such_option", "\\u{1b}"),
