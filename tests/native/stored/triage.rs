@@ -1,4 +1,5 @@
 //! Triage gives the same result for each stored export, with the terms and the ledger that were stored with it.
+//! Where the terms say nothing about possible copies, it holds those until `hold-copies` is false.
 
 use intake::Cause::{AlreadyRedriven, Duplicate, EffectUnknown, Expired, NotFixed, Other, Redrive};
 use intake::{Analysis, Cause, HOLD_COPIES, Input, Join, Ledger, Options, Row, Terms};
@@ -15,6 +16,8 @@ struct Sample {
     ledger: String,
     evidence: Option<&'static str>,
     causes: &'static [Cause],
+    /// The causes while `hold-copies` is not set, if they differ.
+    with_copies_held: Option<&'static [Cause]>,
 }
 
 /// A round of a guided redrive. `ledger` is the DLQ's name, a hyphen and a hash.
@@ -27,6 +30,7 @@ fn round(version: u32, ledger: &str, round: u32, causes: &'static [Cause]) -> Sa
         ledger: format!("answers/{version}/state/{ledger}.jsonl"),
         evidence: None,
         causes,
+        with_copies_held: None,
     }
 }
 
@@ -39,6 +43,7 @@ fn samples() -> Vec<Sample> {
             ledger: "plan/1/rabbitmq/ledgers/released_orders_dead-8c4d6241eabaec91.jsonl".into(),
             evidence: None,
             causes: &[SENT, Redrive, NotFixed],
+            with_copies_held: None,
         },
         Sample {
             export: "plan/2/rabbitmq/second-export.json".into(),
@@ -46,6 +51,7 @@ fn samples() -> Vec<Sample> {
             ledger: "plan/2/rabbitmq/ledgers/billing_dead-3c19e9bb86b88e0b.jsonl".into(),
             evidence: Some("plan/2/refunds.csv"),
             causes: &[NotFixed, Other],
+            with_copies_held: None,
         },
         Sample {
             export: "plan/2/sqs/export.json".into(),
@@ -53,6 +59,7 @@ fn samples() -> Vec<Sample> {
             ledger: "plan/2/sqs/ledgers/billing-dlq-b8cd5ef28bb5ccf0.jsonl".into(),
             evidence: Some("plan/2/refunds.csv"),
             causes: &[SENT, SENT, Redrive, NotFixed, NotFixed],
+            with_copies_held: None,
         },
         round(1, "orders-dlq-4f9dad85a605e32f", 1, &[SENT, SENT, Redrive, Redrive]),
         round(2, "billing-events-dlq-5abe8938a11db88b", 1, &[SENT, SENT, SENT, Expired, Expired, Expired]),
@@ -64,11 +71,17 @@ fn samples() -> Vec<Sample> {
             &[SENT, Redrive, EffectUnknown, Redrive, Redrive, EffectUnknown],
         ),
         round(4, "mail-dlq-8187fdabc07ef8cb", 1, &[SENT, SENT, SENT, Redrive, Redrive]),
-        round(4, "shop-dlq-1c4efcb8dee9fb18", 1, &[SENT, Redrive, Redrive]),
+        Sample {
+            with_copies_held: Some(&[SENT, Redrive, Duplicate]),
+            ..round(4, "shop-dlq-1c4efcb8dee9fb18", 1, &[SENT, Redrive, Redrive])
+        },
         round(5, "store-dlq-28792e88de03d334", 1, &[SENT, Redrive, Duplicate, SENT]),
         round(6, "bakery-dlq-c88b2ff437dd49cd", 1, &[SENT, Redrive, SENT]),
         round(6, "market-dlq-5c9dac502e6d9ded", 1, &[SENT, Redrive, SENT, Redrive]),
-        round(7, "bus-dlq-038a43c85dff172b", 1, &[SENT, Redrive, Redrive, Redrive]),
+        Sample {
+            with_copies_held: Some(&[SENT, Redrive, SENT, Duplicate]),
+            ..round(7, "bus-dlq-038a43c85dff172b", 1, &[SENT, Redrive, Redrive, Redrive])
+        },
         round(7, "cafe-dlq-0d8bd2adb2cd1e8d", 1, &[SENT, Redrive, SENT]),
         round(7, "deli-dlq-dc18f1749308f118", 1, &[SENT, Redrive, Redrive]),
     ]
@@ -84,7 +97,7 @@ fn causes_of(analysis: &Analysis<'_>) -> Vec<Cause> {
 
 #[test]
 fn stored_terms_and_ledgers_give_the_same_causes() {
-    for Sample { export, terms, ledger, evidence, causes } in samples() {
+    for Sample { export, terms, ledger, evidence, causes, with_copies_held } in samples() {
         let mut options = Options::default();
         options.terms = Terms::parse(Input::new(&terms, &read(&terms))).expect(&terms);
         options.terms.set("now", NOW).unwrap();
@@ -95,13 +108,12 @@ fn stored_terms_and_ledgers_give_the_same_causes() {
         let bytes = read(&export);
         let inputs = [Input::new(&export, &bytes)];
         let by_default = intake::analyze(&inputs, &options).expect(&export);
-        if causes_of(&by_default) == causes {
+        assert_eq!(causes_of(&by_default), with_copies_held.unwrap_or(causes), "{export}");
+        if with_copies_held.is_none() {
             continue;
         }
-        // Terms that say nothing about possible copies now hold them. The notice names the term that releases them.
+        // This notice names the term that releases the copies.
         assert!(by_default.overview().notices.iter().any(|it| it.code == "equal_payloads"), "{export}");
-        let is_held_or_same = |(now, stored): (Cause, &Cause)| now == *stored || *stored == Redrive;
-        assert!(causes_of(&by_default).into_iter().zip(causes).all(is_held_or_same), "{export}");
         assert_eq!(options.terms.get(HOLD_COPIES), None, "{export}");
         options.terms.set(HOLD_COPIES, "no").unwrap();
         assert_eq!(causes_of(&intake::analyze(&inputs, &options).expect(&export)), causes, "{export}");

@@ -42,7 +42,7 @@ function quarantineOf({ view: { record }, moments, refusal }: LabScreen): Quaran
   return { is: record.state === 'READY' || record.state === 'RETRY' ? 'notYet' : 'never' };
 }
 
-function coinsOf({ effect, accepted = [] }: LabScreen, { isTimeout }: Staging): Coin[] {
+function coinsOf({ effect, accepted }: LabScreen, { isTimeout }: Staging): Coin[] {
   const earlier: Coin[] = effect === 'none' ? [] : [{ cause: isTimeout ? 'timeout' : 'earlier', isUnknown: effect === 'unknown' }];
   return [...earlier, ...accepted.map(({ at }): Coin => ({ cause: at === 'receive' ? 'delivery' : 'redrive', isUnknown: false }))];
 }
@@ -65,6 +65,6 @@ export function marksOf(screen: LabScreen, staging: Staging = {}): Marks {
     quarantine: quarantineOf(screen),
     hasFailedAgain: view.record.hold !== null && !refusal,
     coins: coinsOf(screen, staging),
-    unchecked: accepted?.at(-1)?.unchecked.filter((gate) => gate !== 'known_effect') ?? [],
+    unchecked: accepted.at(-1)?.unchecked.filter((gate) => gate !== 'known_effect') ?? [],
   };
 }
