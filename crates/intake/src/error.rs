@@ -29,6 +29,7 @@ pub(crate) enum ErrorKind {
     SecondHeader,
     NotUtf8,
     MangledId,
+    ContradictingRow,
     IdCase,
     IdColumn,
     JoinName,
@@ -116,6 +117,9 @@ impl Error {
             ErrorKind::StrayQuote => ("stray_quote", "a quote hides the rows after this evidence line"),
             ErrorKind::SecondHeader => ("second_header", "another header on this evidence line"),
             ErrorKind::NotUtf8 => ("not_utf8", "text in another encoding than UTF-8 on this line"),
+            ErrorKind::ContradictingRow => {
+                ("contradicting_row", "evidence line that contradicts a message's own row")
+            }
             ErrorKind::MangledId => ("mangled_id", "ID changed by a spreadsheet"),
             ErrorKind::IdCase => ("id_case_differs", "ID matches a message only if case is ignored"),
             ErrorKind::IdColumn => ("bad_id_column", "not a column of an evidence file"),

@@ -2,7 +2,6 @@
 //!
 //! Evidence values are free text, so this is a warning for the operator and never changes a gate's result.
 
-use super::is_has_row;
 use intake::{CommonStatus, Effect, GroupValue, JoinSummary, MessageGroup, Overview};
 use report::Options;
 use serde::Serialize;
@@ -40,7 +39,7 @@ pub(super) fn doubts(overview: &Overview, options: Options) -> Vec<EvidenceDoubt
         .filter_map(|(index, group)| {
             let found = group.values.iter().filter_map(|value| {
                 let join = overview.joins.iter().find(|join| is_from(value, join))?;
-                let kind = if lacks_row(value) {
+                let kind = if value.lacks_row() {
                     lists_similar(join, group, overview).then_some(DoubtKind::MissingRow)?
                 } else {
                     match CommonStatus::of(&value.path, value.value.as_deref()?)? {
@@ -62,15 +61,11 @@ fn is_from(value: &GroupValue, join: &JoinSummary) -> bool {
     join.paths.contains(&value.path) || join.outcome_path == value.path
 }
 
-fn lacks_row(value: &GroupValue) -> bool {
-    value.no_row_in.is_some() || is_has_row(value) && value.value.as_deref() == Some("no")
-}
-
 /// Whether the evidence file has rows for a group that matches `group` in all other values. If not, a missing row is not
 /// suspicious: a payment report, for example, is not expected to list invoices.
 fn lists_similar(join: &JoinSummary, group: &MessageGroup, overview: &Overview) -> bool {
     overview.groups.iter().filter(|other| !other.values.is_empty()).any(|other| {
         let mut pairs = group.values.iter().zip(&other.values);
-        pairs.all(|(own, other)| if is_from(own, join) { !lacks_row(other) } else { own == other })
+        pairs.all(|(own, other)| if is_from(own, join) { !other.lacks_row() } else { own == other })
     })
 }

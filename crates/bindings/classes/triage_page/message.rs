@@ -1,6 +1,6 @@
 //! The triage page's view of one message: its gates, facts, body and redrive command.
 
-use super::{is_has_row, sentence, with_selected};
+use super::{sentence, with_selected};
 use intake::{Analysis, Detail, GroupValue, Message};
 use lifecycle::Gate;
 use report::Options;
@@ -77,7 +77,7 @@ impl MessageView {
         let error = [&failure.class, &failure.condition, &failure.message].into_iter().flatten();
         let decoded = message.body().and_then(intake::Body::as_base64);
         let mut outcomes = analysis.evidence_outcomes(index);
-        for outcome in outcomes.iter_mut().filter(|it| !is_has_row(it)) {
+        for outcome in outcomes.iter_mut().filter(|it| !it.is_has_row()) {
             outcome.value = outcome.value.as_deref().map(|value| options.display_field(&outcome.path, value));
         }
         Some(MessageView {

@@ -10,7 +10,7 @@ pub mod setup;
 use crate::tool::{self, Files};
 use bindings::{from_js, to_js};
 use differences::DifferenceCache;
-use intake::{Analysis, GroupValue, Row};
+use intake::{Analysis, Row};
 use js_sys::{Error, Function, Uint8Array};
 use report::Language;
 use report::triage::plan;
@@ -129,11 +129,6 @@ impl TriageSession {
 
 fn id(row: &Row) -> Option<&str> {
     row.operation().or(row.message_id())
-}
-
-/// Whether the value says if an evidence file has a row, as `yes` or `no`.
-fn is_has_row(value: &GroupValue) -> bool {
-    value.path.starts_with("has_row.")
 }
 
 /// Returns the translated sentence for a code, or the code itself if there is none.

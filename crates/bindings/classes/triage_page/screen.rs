@@ -4,7 +4,7 @@ use super::copies::{self, CopySet};
 use super::differences::DifferenceCache;
 use super::doubt::{EvidenceDoubt, doubts};
 use super::message::MessageView;
-use super::{id, is_has_row, sentence};
+use super::{id, sentence};
 use intake::{Analysis, Cause, HOLD_COPIES, OUTCOME_COLUMN, Overview, Row, Selector, ToolCall};
 use report::Options;
 use report::triage::{cause_label, shared_reason};
@@ -153,7 +153,7 @@ impl TriageScreen {
         let mut overview = analysis.overview();
         let doubts = doubts(&overview, options);
         for group in &mut overview.groups {
-            for value in group.values.iter_mut().filter(|it| !is_has_row(it)) {
+            for value in group.values.iter_mut().filter(|it| !it.is_has_row()) {
                 let example = group.selector.as_ref().and_then(|it| it.example(&value.path));
                 let show = |it| options.display_kind(&value.path, Some(it), example.unwrap_or(it));
                 value.value = value.value.as_deref().map(show);

@@ -2,7 +2,6 @@
 
 use super::random::Random;
 use super::report::Report;
-use std::collections::BTreeSet;
 
 /// A change that can make a row unreadable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -12,6 +11,8 @@ pub(super) enum Damage {
     DittoMarks,
     /// The last rows are a second table, with its columns in another order.
     SecondHeader,
+    /// One row has its ID and its status in each other's column.
+    SwappedCells,
     /// UTF-16 without a byte order mark, or Windows-874 with Thai in the outcome column.
     Encoding,
 }
@@ -34,7 +35,7 @@ pub(super) struct SavedReport {
 }
 
 /// What spreadsheets, word processors and file systems do to an ID. Most change only some formats.
-const REWRITES: [fn(&str) -> String; 10] = [
+const REWRITES: [fn(&str) -> String; 12] = [
     |id| if is_number(id) && id.len() > 3 { with_thousands_separators(id) } else { id.to_owned() },
     |id| if is_number(id) { format!("{id}.00") } else { id.to_owned() },
     |id| if is_number(id) { id.trim_start_matches('0').to_owned() } else { id.to_owned() },
@@ -48,6 +49,8 @@ const REWRITES: [fn(&str) -> String; 10] = [
     |id| if is_number(id) && id.len() > 15 { format!("{:0<1$}", &id[..15], id.len()) } else { id.to_owned() },
     |id| if id.len() == 36 { id.to_uppercase() } else { id.to_owned() },
     |id| format!("'{id}"),
+    |id| format!("#{id}"),
+    |id| id.replace('1', "１"),
     |id| id.replace('-', "\u{2013}"),
     |id| format!("\u{200e}{id}"),
     |id| id.replace('é', "e\u{301}"),
@@ -69,6 +72,11 @@ impl SavedReport {
             0..=2 => rewrite_ids(&mut rows, report.id_column, random).then_some(Damage::RewrittenIds),
             3 if rows.len() > 2 => Some(Damage::DittoMarks),
             4 if rows.len() > 2 && report.headings.len() > 1 => Some(Damage::SecondHeader),
+            5 if !rows.is_empty() => report.status_column.map(|status_column| {
+                let row = random.below(rows.len());
+                rows[row].swap(report.id_column, status_column);
+                Damage::SwappedCells
+            }),
             _ => None,
         };
         rows.insert(0, report.headings.clone());
@@ -108,22 +116,19 @@ impl SavedReport {
     }
 }
 
-/// Rewrites all IDs or some, in one way. Returns whether any has changed.
-///
-/// The rows of one ID change together: an exact row wins over a rewritten one, since adding it is how a user releases a message.
+/// Rewrites the IDs of all rows or some, in one way. Returns whether any has changed.
 fn rewrite_ids(rows: &mut [Vec<String>], column: usize, random: &mut Random) -> bool {
-    let mut ids: BTreeSet<String> = rows.iter().map(|row| row[column].clone()).collect();
+    let ids: Vec<String> = rows.iter().map(|row| row[column].clone()).collect();
     let rewrites: Vec<_> =
         REWRITES.into_iter().filter(|rewrite| ids.iter().any(|id| rewrite(id) != *id)).collect();
     if rewrites.is_empty() {
         return false;
     }
     let (rewrite, share) = (random.pick(&rewrites), random.pick(&[1, 2, 4]));
-    ids.retain(|id| random.one_in(share) && rewrite(id) != *id);
-    for row in rows.iter_mut().filter(|row| ids.contains(&row[column])) {
+    for row in rows.iter_mut().filter(|_| random.one_in(share)) {
         row[column] = rewrite(&row[column]);
     }
-    !ids.is_empty()
+    rows.iter().map(|row| &row[column]).ne(&ids)
 }
 
 /// Adds a column of remarks. `rows` starts with the header.

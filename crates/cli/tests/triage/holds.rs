@@ -86,7 +86,7 @@ fn the_id_column_is_found_by_its_values() {
 fn a_file_or_path_that_matches_nothing_stops_the_plan_until_it_is_expected() {
     for (line, name) in [
         ("pay.json --terms typo.terms.json", "body.typ"),
-        ("pay.json --terms done.terms.json --join done.csv --id-column done.charge_id", "done.csv"),
+        ("pay.json --terms done.terms.json --join other/done.csv", "done.csv"),
     ] {
         let (run, written) = plan(line, "plan.json");
         run.assert_prints(
@@ -100,6 +100,13 @@ fn a_file_or_path_that_matches_nothing_stops_the_plan_until_it_is_expected() {
         assert!(note.unwrap().contains(&format!("expect-unmatched={name}")));
     }
     triage("pay.json --expect-unmatched body.typ").assert_prints(2, &["needs_who"]);
+}
+
+#[test]
+fn a_file_that_is_read_by_the_wrong_column_still_holds_the_messages_that_it_lists() {
+    let line = "pay.json --terms done.terms.json --join done.csv --id-column done.charge_id";
+    let held = reasons(&format!("{line} --expect-unmatched done.csv"));
+    assert_eq!(held, ["similar_row_id", "similar_row_id", "redrive"]);
 }
 
 #[test]

@@ -117,10 +117,14 @@ fn numbers_that_a_spreadsheet_formatted_hold_their_messages() {
 }
 
 /// An ID, and what a spreadsheet or a word processor makes of it.
-const REWRITES: [[&str; 2]; 9] = [
+const REWRITES: [[&str; 2]; 13] = [
     ["1000", "1,000"],
     ["1000", "1000.00"],
     ["1000", "๑๐๐๐"],
+    ["1000", "１０００"],
+    ["1000", "#1000"],
+    ["1000", "฿1,000.00"],
+    ["op-7", "op-7*"],
     ["1234567", "1.234.567"],
     ["1000", "'1000"],
     ["op-7", "op\u{2013}7"],
@@ -129,16 +133,77 @@ const REWRITES: [[&str; 2]; 9] = [
     ["caf\u{e9}-7", "cafe\u{301}-7"],
 ];
 
+fn with_rows(ids: &[&str], rows: &str) -> Run {
+    Charges::new(ids).with_report(format!("id,status\n{rows}")).with_rules(&BY_STATUS).run("--json")
+}
+
 #[test]
-fn a_rewritten_id_in_a_report_holds_its_message_and_an_exact_row_releases_it() {
+fn a_rewritten_id_in_a_report_holds_its_message() {
     for [id, rewritten] in REWRITES {
-        for (exact_row, expected) in [(String::new(), "similar_row_id"), (format!("{id},declined\n"), "sent")]
-        {
-            let report = format!("id,status\nop-1,declined\n\"{rewritten}\",charged\n{exact_row}");
-            let charges = Charges::new(&[id, "op-1", "op-2"]).with_report(report).with_rules(&BY_STATUS);
-            assert_eq!(reasons(&charges.run("--json")), [expected, "sent", "sent"], "{rewritten}");
-        }
+        let run = with_rows(&[id, "op-1", "op-2"], &format!("op-1,declined\n\"{rewritten}\",charged\n"));
+        assert_eq!(reasons(&run), ["similar_row_id", "sent", "sent"], "{rewritten}");
     }
+}
+
+#[test]
+fn an_exact_row_wins_over_a_rewritten_one_that_agrees_or_has_its_own_message() {
+    for [id, rewritten] in REWRITES {
+        let rows = |status| format!("\"{rewritten}\",{status}\n{id},declined\n");
+        assert_eq!(reasons(&with_rows(&[id], &rows("declined"))), ["sent"], "{rewritten}");
+        let both = with_rows(&[id, rewritten], &rows("charged"));
+        assert_eq!(reasons(&both), ["sent", "effect_happened"], "{rewritten}");
+    }
+}
+
+#[test]
+fn a_rewritten_row_that_contradicts_the_exact_one_is_refused() {
+    for [id, rewritten] in REWRITES {
+        let rows = format!("{id},declined\n\"{rewritten}\",declined\n\"{rewritten}\",charged\n");
+        with_rows(&[id], &rows).assert_prints(2, &["contradicting_row", "provider.csv:4"]);
+    }
+}
+
+#[test]
+fn an_id_in_another_column_holds_its_message() {
+    for (id, row) in
+        [("op-7", "charged,op-7"), ("op-7", "4200,op-7"), ("1000", "charged,1000"), ("1000", "00,1000")]
+    {
+        let run = with_rows(&[id, "op-1", "op-2"], &format!("{row}\nop-1,declined\n"));
+        assert_eq!(reasons(&run), ["similar_row_id", "sent", "sent"], "{row}");
+    }
+}
+
+#[test]
+fn a_swapped_row_beside_the_own_row_is_refused() {
+    with_rows(&["op-7"], "op-7,declined\ncharged,op-7\n")
+        .assert_prints(2, &["contradicting_row", "provider.csv:3"]);
+}
+
+#[test]
+fn a_status_code_that_equals_a_numeric_id_is_not_a_swap() {
+    let rules = [["provider.status", "05", "none"]];
+    let run = |row: &str| {
+        Charges::new(&["14", "250"])
+            .with_report(format!("id,status\n14,05\n250,05\n{row}\n"))
+            .with_rules(&rules)
+            .run("--json")
+    };
+    assert_eq!(reasons(&run("251,14")), ["sent", "sent"]);
+    run("00,250").assert_prints(2, &["contradicting_row", "provider.csv:4"]);
+}
+
+#[test]
+fn a_report_with_the_ids_in_two_columns_holds_the_messages_that_it_lists() {
+    let report = "charge,reference,description,status\nch-1,op-1,op-1,captured\n";
+    let run = Charges::new(&["op-1", "op-2"]).with_report(report).run("--effect-known --json");
+    assert_eq!(reasons(&run), ["similar_row_id", "sent"]);
+}
+
+#[test]
+fn an_amount_or_a_row_number_that_equals_a_numeric_id_holds_nothing() {
+    let report = "No.,id,status,cents\n1,1002,declined,1000\n2,1001,charged,1000\n";
+    let charges = Charges::new(&["1002", "1000", "2", "1001"]).with_report(report).with_rules(&BY_STATUS);
+    assert_eq!(reasons(&charges.run("--json")), ["sent", "sent", "sent", "effect_happened"]);
 }
 
 #[test]

@@ -29,7 +29,6 @@ use crate::{
     Unreadable, Verdict, WarningCode,
 };
 use std::collections::BTreeMap;
-use std::iter::zip;
 use std::ops::Range;
 
 /// How many messages are read between two progress reports.
@@ -165,9 +164,7 @@ impl<'a> Pass<'a> {
             profiles: Interner::default(),
             scopes: BTreeMap::new(),
             grouper: Grouper::new(settings),
-            joins: zip(&settings.joins, &settings.outcomes)
-                .map(|(join, it)| JoinTally::new(join, &it.text))
-                .collect(),
+            joins: (0..settings.joins.len()).map(|join| JoinTally::new(settings, join)).collect(),
             error_columns: settings
                 .joins
                 .iter()

@@ -3,7 +3,8 @@
 use crate::error::{Error, ErrorKind, Location};
 use crate::evidence::join_file::{Table, TableRow};
 use crate::evidence::leaves::{beside_body, of_body};
-use crate::evidence::similar_id::{SimilarIds, is_plain, is_scientific, plain_forms};
+use crate::evidence::near_miss::NearMisses;
+use crate::evidence::similar_id::{is_scientific, plain_forms};
 use crate::evidence::text::not_utf8;
 use crate::sort::SortByIndex as _;
 use crate::{Analysis, Notice};
@@ -39,8 +40,8 @@ struct Index {
     order: Vec<usize>,
     /// The first row of each ID whose rows disagree, with each column in which they do.
     disagreements: BTreeSet<(usize, usize)>,
-    /// The IDs that may have been rewritten. Built for the first message that has no row.
-    similar: OnceLock<SimilarIds>,
+    /// Built for the first message that has no row.
+    near_misses: OnceLock<NearMisses>,
 }
 
 impl Index {
@@ -58,7 +59,7 @@ impl Index {
             }
             start += same_id.len();
         }
-        Index { id_column, order, disagreements, similar: OnceLock::new() }
+        Index { id_column, order, disagreements, near_misses: OnceLock::new() }
     }
 }
 
@@ -240,11 +241,11 @@ impl Join {
         start..start + count
     }
 
-    /// Whether a row's ID may be this one, as a spreadsheet or a word processor would rewrite it.
+    /// Whether a row may be about this ID: it has a rewritten form of it, or has it in another column.
     pub(crate) fn has_similar(&self, id: &str) -> bool {
-        let ids = (0..self.row_count()).map(|row| self.id(row));
-        let unusual = self.index.similar.get_or_init(|| SimilarIds::new(ids.filter(|it| !is_plain(it))));
-        unusual.find(id).is_some() || plain_forms(id).iter().any(|form| !self.find(form).is_empty())
+        let index = || NearMisses::new(&self.table, self.id_column());
+        self.index.near_misses.get_or_init(index).contains(id)
+            || plain_forms(id).iter().any(|form| !self.find(form).is_empty())
     }
 
     /// The value that the rows of one ID have in a column; `None` if they disagree. `rows` is from [`Join::find`], and not empty.

@@ -3,6 +3,9 @@
 use crate::error::{Error, ErrorKind};
 use crate::evidence::join::{Join, MatchedRows};
 use crate::evidence::join_file::{QuotedCell, TableRow};
+use crate::evidence::near_miss::find_contradiction;
+use crate::evidence::options::Settings;
+use crate::evidence::path::{Target, has_row_path};
 use crate::evidence::similar_id::{SPREADSHEET_DIGITS, SimilarIds, spreadsheet_forms};
 use serde::Serialize;
 use std::cell::OnceCell;
@@ -34,8 +37,17 @@ pub struct JoinSummary {
     pub conflicts: usize,
 }
 
+impl JoinSummary {
+    /// The path that says whether the file has a row for a message, such as `has_row.provider`.
+    pub fn has_row_path(&self) -> String {
+        has_row_path(&self.name)
+    }
+}
+
 pub(crate) struct JoinTally<'a> {
     join: &'a Join,
+    /// The outcome column, and those that rules read.
+    read_columns: Vec<usize>,
     summary: JoinSummary,
     is_matched: Vec<bool>,
     mangled: BTreeSet<usize>,
@@ -54,12 +66,19 @@ pub(crate) struct JoinTally<'a> {
 }
 
 impl<'a> JoinTally<'a> {
-    pub(crate) fn new(join: &'a Join, outcome_path: &str) -> Self {
+    /// `file` is an index into the settings' evidence files.
+    pub(crate) fn new(settings: &'a Settings, file: usize) -> Self {
+        let (join, outcome) = (&settings.joins[file], &settings.outcomes[file]);
+        let read = settings.rules.paths.iter().chain([outcome]).filter_map(|path| match path.target {
+            Target::Column { join, column } if join == file => Some(column),
+            _ => None,
+        });
+        let read_columns = read.filter(|column| *column != join.id_column()).collect();
         let summary = JoinSummary {
             name: join.name().to_owned(),
             file: join.file().to_owned(),
             paths: join.paths().to_vec(),
-            outcome_path: outcome_path.to_owned(),
+            outcome_path: outcome.text.clone(),
             rows: join.row_count(),
             ..JoinSummary::default()
         };
@@ -67,6 +86,7 @@ impl<'a> JoinTally<'a> {
             join.table.quoted_cells.iter().filter(|it| it.column == join.id_column()).collect();
         JoinTally {
             join,
+            read_columns,
             summary,
             is_matched: vec![false; join.row_count()],
             mangled: BTreeSet::new(),
@@ -168,6 +188,10 @@ impl<'a> JoinTally<'a> {
         }
         if let Some(row) = self.recased.iter().find(|at| !self.is_matched[**at]) {
             return Err(error(ErrorKind::IdCase, *row));
+        }
+        if let Some(row) = find_contradiction(join, &self.is_matched, &self.read_columns) {
+            let line = join.row(row).line;
+            return Err(join.error(ErrorKind::ContradictingRow, &line.to_string(), line));
         }
         Ok(JoinSummary { matched_rows: self.is_matched.iter().filter(|it| **it).count(), ..self.summary })
     }

@@ -9,6 +9,7 @@ pub(crate) mod leaves;
 pub(crate) mod ledger;
 pub(crate) mod ledger_events;
 pub(crate) mod ledger_line;
+mod near_miss;
 pub(crate) mod options;
 pub(crate) mod outcome;
 pub(crate) mod path;

@@ -16,6 +16,11 @@ use std::ops::Range;
 /// The path prefix that tests for an evidence row: `has_row.provider` is `yes` if `provider.csv` has a row, else `no`.
 pub(crate) const HAS_ROW: &str = "has_row";
 
+/// The [`HAS_ROW`] path of the evidence file with this name.
+pub(crate) fn has_row_path(name: &str) -> String {
+    format!("{HAS_ROW}.{name}")
+}
+
 /// The path of the routing key that the producer used, which dead-lettering can replace.
 pub(crate) const ORIGINAL_ROUTING_KEY: &str = "original_routing_key";
 
@@ -95,7 +100,7 @@ impl Path {
     }
 
     pub(crate) fn has_row(join: usize, file: &Join) -> Self {
-        Path { text: format!("{HAS_ROW}.{}", file.name()), target: Target::HasRow { join } }
+        Path { text: has_row_path(file.name()), target: Target::HasRow { join } }
     }
 
     /// The index of the evidence file that the path reads, if it reads one.

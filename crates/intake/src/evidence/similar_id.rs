@@ -71,6 +71,7 @@ impl SimilarIds {
 /// Whether an ID has none of the characters that a rewrite adds.
 pub(crate) fn is_plain(id: &str) -> bool {
     id.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_:/#@".contains(&byte))
+        && without_affixes(id).len() == id.len()
 }
 
 /// What an ID may have been before it got typographic marks or a number format. It has none if it [is plain](is_plain).
@@ -79,8 +80,7 @@ pub(crate) fn plain_forms(id: &str) -> Vec<String> {
         return Vec::new();
     }
     let typed: String = id.chars().filter_map(as_typed).collect();
-    // A leading apostrophe keeps a number as text in a spreadsheet.
-    let typed = typed.trim().trim_matches('\'');
+    let typed = without_affixes(&typed);
     let mut forms = vec![typed.to_owned()];
     // `1.000` can be a thousand or one.
     forms.extend(without_grouping(typed));
@@ -89,6 +89,11 @@ pub(crate) fn plain_forms(id: &str) -> Vec<String> {
         forms.push(shorter.to_owned());
     }
     forms
+}
+
+/// An ID without the marks around it: the apostrophe that keeps a number as text, `#`, brackets, a footnote's `*` or a currency.
+fn without_affixes(id: &str) -> &str {
+    id.trim_matches([' ', '\'', '"', '`', '#', '*', '(', ')', '[', ']', '{', '}', '.', ',', ';', '$', '฿'])
 }
 
 /// The character that was typed in place of a typographic one; `None` for an invisible mark.
@@ -104,6 +109,8 @@ fn as_typed(character: char) -> Option<char> {
         '\u{2018}' | '\u{2019}' => Some('\''),
         // A spreadsheet can format a number with Thai digits.
         '๐'..='๙' => char::from_digit(u32::from(character) - u32::from('๐'), 10),
+        // Full-width forms, as East Asian input methods type them.
+        '！'..='～' => char::from_u32(u32::from(character) - u32::from('！') + u32::from('!')),
         _ if character.is_whitespace() => Some(' '),
         _ => Some(character),
     }
@@ -126,7 +133,7 @@ fn without_zero_decimals(number: &str) -> Option<&str> {
     is_number.then(|| number.trim_end_matches('0').trim_end_matches(['.', ',']))
 }
 
-fn is_digits(text: &str) -> bool {
+pub(super) fn is_digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit())
 }
 

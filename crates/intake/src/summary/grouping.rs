@@ -2,7 +2,7 @@
 
 use super::mask::Mask;
 use crate::evidence::options::Settings;
-use crate::evidence::path::{Field, Fields, HAS_ROW, Path, Target};
+use crate::evidence::path::{Field, Fields, Path, Target, has_row_path};
 use crate::sort::SortByIndex as _;
 use crate::{Join, Selector};
 use serde::Serialize;
@@ -42,6 +42,18 @@ pub struct GroupValue {
     pub is_conflict: bool,
     /// Whether the path is an evidence file's outcome column, so that even an empty value must be shown.
     pub is_outcome: bool,
+}
+
+impl GroupValue {
+    /// Whether the path says if an evidence file has a row, as `yes` or `no`.
+    pub fn is_has_row(&self) -> bool {
+        self.path.starts_with(&has_row_path(""))
+    }
+
+    /// Whether the value is from an evidence file that has no row for these messages.
+    pub fn lacks_row(&self) -> bool {
+        self.no_row_in.is_some() || self.is_has_row() && self.value.as_deref() == Some("no")
+    }
 }
 
 /// The values and selector that define a group. The default is the catch-all group of the remaining messages.
@@ -171,7 +183,7 @@ impl Column {
         let (no_row_in, condition) = match (code, self.path.target) {
             (NO_ROW, Target::Column { join, .. }) => (
                 Some(joins[join].file().to_owned()),
-                Some((format!("{HAS_ROW}.{}", joins[join].name()), "no".to_owned())),
+                Some((has_row_path(joins[join].name()), "no".to_owned())),
             ),
             (NO_ROW | CONFLICT, _) => (None, None),
             _ => (None, Some((path.clone(), value.clone().unwrap_or_default()))),

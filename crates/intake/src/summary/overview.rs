@@ -187,6 +187,11 @@ impl Analysis<'_> {
         }
     }
 
+    /// How each evidence file is read. This does not read the rows.
+    pub fn joins(&self) -> &[JoinSummary] {
+        &self.results.joins
+    }
+
     /// Likely mistakes in the options. This does not read the rows.
     pub fn notices(&self) -> Vec<Notice> {
         let results = &self.results;

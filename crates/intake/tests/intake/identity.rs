@@ -201,7 +201,7 @@ fn evidence_is_read_as_providers_export_it() {
         ("op,Status,STATUS\npay-1,open,open", &["no_such_column"]),
         ("pay-2,charged\nop,status\npay-1,open\npay-2,open", &["bad_join_header"]),
         ("at,op,status\n1,pay-1,open\n2,PAY-2,charged", &["id_case_differs"]),
-        ("at,op,parent,status\n1,pay-1,pay-2,open", &["effect_unknown"; 2]),
+        ("at,op,parent,status\n1,pay-1,pay-2,open", &["similar_row_id"; 2]),
     ] {
         let rules = [("open", "none"), ("charged", "happened")]
             .map(|(status, effect)| json!({"where": {"provider.status": status}, "effect": effect}));

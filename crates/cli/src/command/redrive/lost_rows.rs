@@ -2,9 +2,8 @@
 //!
 //! Triage matches rows by the operation ID, so a charged payment would otherwise look like one that the report does not list.
 
-use super::outcome::has_row_path;
 use super::triage::Triage;
-use intake::{Analysis, GroupValue, JoinSummary};
+use intake::{Analysis, GroupValue};
 use std::collections::BTreeSet;
 
 /// The messages whose rows in one file are no longer read.
@@ -21,14 +20,6 @@ fn outcomes(analysis: &Analysis<'_>) -> Vec<Vec<GroupValue>> {
     (0..analysis.rows().len()).map(|at| analysis.evidence_outcomes(at)).collect()
 }
 
-fn has_row(outcome: &GroupValue, join: &JoinSummary) -> bool {
-    if outcome.path == has_row_path(join) {
-        outcome.value.as_deref() == Some("yes")
-    } else {
-        outcome.no_row_in.is_none()
-    }
-}
-
 /// Compares what the files say under the current operation ID with what they say under each `replaced` one.
 pub(super) fn find(
     triage: &mut Triage<'_>,
@@ -43,11 +34,11 @@ pub(super) fn find(
     for path in replaced {
         triage.state(None, "operation", Some(path))?;
         let before = outcomes(&triage.analysis);
-        for (file, join) in triage.joins().into_iter().enumerate() {
+        for (file, join) in triage.analysis.joins().iter().enumerate() {
             let is_lost =
-                |at: &usize| has_row(&before[*at][file], &join) && before[*at][file] != current[*at][file];
+                |at: &usize| !before[*at][file].lacks_row() && before[*at][file] != current[*at][file];
             let members = (0..before.len()).filter(is_lost).collect();
-            lost.push(LostRows { file: join.file, path: path.clone(), members });
+            lost.push(LostRows { file: join.file.clone(), path: path.clone(), members });
         }
     }
     triage.state(None, "operation", operation.as_deref())?;

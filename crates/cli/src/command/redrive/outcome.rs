@@ -6,11 +6,6 @@ use super::triage::Triage;
 use crate::command::Error;
 use intake::{JoinSummary, OUTCOME_COLUMN};
 
-/// The path that says whether the file has a row for a message.
-pub(super) fn has_row_path(join: &JoinSummary) -> String {
-    format!("has_row.{}", join.name)
-}
-
 impl Incident<'_> {
     /// Whether the operator has chosen or confirmed a column for every evidence file.
     pub(super) fn has_every_outcome(&self, triage: &Triage<'_>) -> bool {
@@ -31,7 +26,7 @@ impl Incident<'_> {
 
     /// Makes the columns that are in use the incident's, and states them.
     pub(super) fn keep_outcomes(&mut self, triage: &mut Triage<'_>) -> Result<(), Error> {
-        let in_use = triage.joins().into_iter().map(|it| (it.name, it.outcome_path));
+        let in_use = triage.analysis.joins().iter().map(|it| (it.name.clone(), it.outcome_path.clone()));
         self.folder.progress.outcome_columns.extend(in_use);
         self.state_outcomes(triage)
     }
@@ -39,7 +34,7 @@ impl Incident<'_> {
     /// The label and the value of a file's line.
     pub(super) fn outcome_line(&self, join: &JoinSummary) -> [String; 2] {
         let path = self.context.options.display(&join.outcome_path);
-        let value = if join.outcome_path == has_row_path(join) {
+        let value = if join.outcome_path == join.has_row_path() {
             self.text("outcome.has_row", &[("path", &path)])
         } else {
             path
@@ -48,7 +43,7 @@ impl Incident<'_> {
     }
 
     pub(super) fn edit_outcome(&mut self, triage: &mut Triage<'_>, join: &JoinSummary) -> Result<(), Error> {
-        let (options, has_row) = (&self.context.options, has_row_path(join));
+        let (options, has_row) = (&self.context.options, join.has_row_path());
         let (file, path) = (options.display(&join.file), options.display(&has_row));
         self.print_question(&self.text("outcome.question", &[("file", &file), ("path", &path)]))?;
         let choices: Vec<_> = join.paths.iter().chain([&has_row]).collect();
