@@ -89,3 +89,33 @@ def test_a_folder_without_an_outcome_column_is_asked_about_side_effects_again(sh
     del saved["outcome_columns"]
     path.write_text(json.dumps(saved | {"version": 7}))
     assert (Terminal(shell, sqs, *JOIN).converse({EFFECT: had_effect}), sqs.depth(sqs.source)) == (1, 0)
+
+
+def test_an_answer_is_not_replayed_for_an_outcome_that_has_changed(shell: Shell, sqs: SqsQueues) -> None:
+    ids = fail_with_report(shell, sqs, "status", ["voided", "declined"])
+    Terminal(shell, sqs, *JOIN).converse({EFFECT: "n", APPROVE: INTERRUPT})
+    report = shell.folder / "provider.csv"
+    report.write_text(report.read_text().replace("voided", "captured"))
+    terminal = Terminal(shell, sqs, *JOIN)
+    terminal.converse({EFFECT: "y"})
+    assert operations(sqs.drain(sqs.source)) == ids[1:], terminal.output
+
+
+@pytest.mark.parametrize(
+    ("report", "answer", "sent"),
+    [
+        ("reference,status\nshop/a,captured", "?", []),
+        ("charge,reference,description,status\nch-1,a,a,captured", "n", []),
+        ("operation_id,status\nb,captured", "y", ["a"]),
+    ],
+    ids=["another ID", "two ID columns", "other payments"],
+)
+def test_a_report_that_matches_nothing_holds_everything_unless_that_is_expected(
+    shell: Shell, sqs: SqsQueues, report: str, answer: str, sent: list[str]
+) -> None:
+    fail(sqs, [order("a")])
+    (shell.folder / "provider.csv").write_text(report)
+    terminal = Terminal(shell, sqs, *JOIN)
+    terminal.converse({"lists none of these": answer})
+    assert operations(sqs.drain(sqs.source)) == sent, terminal.output
+    assert "change line 1 to" not in terminal.output

@@ -13,7 +13,8 @@ const NO: &str = "n";
 const UNKNOWN: &str = "?";
 
 /// The questions whose answer is the same in every incident, by a part of their text.
-const FIXED_ANSWERS: [(&str, &str); 6] = [
+const FIXED_ANSWERS: [(&str, &str); 7] = [
+    ("Are you sure that the file lists none", UNKNOWN),
     ("Is it safe for the consumer to process one twice?", UNKNOWN),
     ("Is the cause fixed", YES),
     ("Who is answering?", "on-call"),

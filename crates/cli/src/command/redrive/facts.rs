@@ -52,7 +52,7 @@ impl Incident<'_> {
             if self.folder.state.answers.contains_key(CONFIRMED) {
                 return self.say("answered", &[("answer", &Answer::Yes.id())]);
             }
-            let joins = triage.joins();
+            let joins = triage.analysis.joins().to_vec();
             match self.read_line_number(FACTS.len() + joins.len())? {
                 Some(index) if index < FACTS.len() => self.edit_fact(triage, FACTS[index].0)?,
                 Some(index) => self.edit_outcome(triage, &joins[index - FACTS.len()])?,
@@ -111,8 +111,8 @@ impl Incident<'_> {
             };
             table.row([format!("  {number}"), self.text(&format!("terms.{term}.label"), &[]), value]);
         }
-        for (number, join) in (FACTS.len() + 1..).zip(triage.joins()) {
-            let [label, value] = self.outcome_line(&join);
+        for (number, join) in (FACTS.len() + 1..).zip(triage.analysis.joins()) {
+            let [label, value] = self.outcome_line(join);
             table.row([format!("  {number}"), label, value]);
         }
         self.print(table.to_string().trim_end())?;
@@ -139,9 +139,11 @@ impl Incident<'_> {
         for notice in analysis.notices().iter().filter(|it| it.code == "failure_attribute") {
             self.say("facts.failure_id", &[("path", &options.display(&notice.subject))])?;
         }
-        let joins = triage.options.joins.iter().zip(triage.joins());
+        let joins = triage.options.joins.iter().zip(triage.analysis.joins());
         for (join, _) in joins.filter(|(_, summary)| summary.matched_rows == 0) {
-            let paths = self.list_paths(&join.matching_paths(analysis));
+            let mut paths = join.matching_paths(analysis);
+            paths.retain(|it| Some(it.as_str()) != triage.options.terms.get("operation"));
+            let paths = self.list_paths(&paths);
             if !paths.is_empty() {
                 let file = options.display(join.file());
                 self.say("facts.in_file", &[("file", &file), ("paths", &paths)])?;

@@ -112,6 +112,10 @@ impl Incident<'_> {
             self.show_part(triage, part, place)?;
             return self.say("no_selector", &[]);
         };
+        if let Some(file) = &triage.unmatched_file {
+            self.show_part(triage, part, place)?;
+            return self.say("unmatched.held", &[("file", &self.context.options.display(file))]);
+        }
         let is_in_part = |lost: &&LostRows| part.members.iter().any(|at| lost.members.contains(at));
         if let Some(LostRows { file, path, .. }) = triage.lost_rows.iter().find(is_in_part) {
             self.show_part(triage, part, place)?;
@@ -130,7 +134,11 @@ impl Incident<'_> {
                 Some(shown) => shown,
                 None => differences.insert(self.show_part(triage, part, place)?),
             };
-            let key = answer_key(term, rows.iter().map(|row| row.place().number));
+            let mut key = answer_key(term, rows.iter().map(|row| row.place().number));
+            // An evidence file can change before a resume, and the answer covers only the outcome that was shown.
+            if term == "effect" && !triage.options.joins.is_empty() {
+                key = format!("{key}:{}", BodyHash::of(&json!(selector).to_string()));
+            }
             let question = self.text(&format!("terms.{term}.group_question"), &[("count", &rows.len())]);
             // A time or a count would make the group's other messages look older, or redriven.
             let is_own = term == SAME_BODY || values.is_none() && rows.len() < part.members.len();

@@ -28,6 +28,7 @@ mod stable_id;
 mod step;
 mod terminal;
 mod triage;
+mod unmatched;
 
 use super::{Arguments, Context, Error, Status, Subcommand, flag};
 use crate::host::Stream;

@@ -7,8 +7,8 @@ use crate::command::Error;
 use crate::command::context::Source;
 use crate::command::triage::{diagnostic, read_evidence};
 use intake::{
-    Analysis, Doubt, HOLD_COPIES, JoinSummary, Ledger, Options, Overview, Phrasing, Question, Reason, Row,
-    Selector, Standing,
+    Analysis, Doubt, HOLD_COPIES, Ledger, Options, Overview, Phrasing, Question, Reason, Row, Selector,
+    Standing,
 };
 use lifecycle::Gate;
 use report::triage::sentence;
@@ -19,6 +19,8 @@ pub(super) struct Triage<'a> {
     pub(super) options: Options,
     /// The messages that no answer may release, because their evidence is no longer matched.
     pub(super) lost_rows: Vec<LostRows>,
+    /// An evidence file that matches no message, but may list some. No answer may release any message.
+    pub(super) unmatched_file: Option<String>,
     /// The paths that split the groups further.
     by: Vec<String>,
 }
@@ -41,7 +43,7 @@ impl<'a> Triage<'a> {
             !incident.arguments.all("by").flat_map(|it| it.split(',')).any(|it| it == "error");
         let analysis = intake::analyze(&[export.input()], &options).map_err(invalid)?;
         let by = incident.arguments.all("by").map(str::to_owned).collect();
-        let mut triage = Triage { analysis, options, lost_rows: Vec::new(), by };
+        let mut triage = Triage { analysis, options, lost_rows: Vec::new(), unmatched_file: None, by };
         // Each queue has its own consumer, and so its own fix.
         triage.by.extend((triage.analysis.overview().queues.len() > 1).then(|| "queue".to_owned()));
         triage.regroup().map_err(invalid)?;
@@ -67,11 +69,6 @@ impl<'a> Triage<'a> {
     /// The path of the operation ID.
     pub(super) fn operation(&self) -> Option<String> {
         self.options.terms.get("operation").map(str::to_owned)
-    }
-
-    /// How each evidence file is read.
-    pub(super) fn joins(&self) -> Vec<JoinSummary> {
-        if self.options.joins.is_empty() { Vec::new() } else { self.analysis.overview().joins }
     }
 
     /// The body's fields. For an operation ID, the fields that an evidence file has and those that triage offers come first.
