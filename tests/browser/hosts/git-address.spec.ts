@@ -29,7 +29,7 @@ test.beforeAll(() => {
   mkdirSync(`${place}/bin`);
   writeFileSync(`${place}/bin/cargo`, `#!/bin/sh\necho "$*" >> '${place}/calls'\n`);
   chmodSync(`${place}/bin/cargo`, 0o755);
-  for (const file of ['README.md', 'EMBEDDING.md', 'docs', 'LICENSE-MIT', 'LICENSE-APACHE', 'LICENSE-WHATWG', '.gitignore', 'web/package/prepare.js']) cpSync(`${root}/${file}`, `${checkout}/${file}`, { recursive: true });
+  for (const file of ['README.md', 'CHANGELOG.md', 'EMBEDDING.md', 'docs', 'LICENSE-MIT', 'LICENSE-APACHE', 'LICENSE-WHATWG', '.gitignore', 'web/package/prepare.js']) cpSync(`${root}/${file}`, `${checkout}/${file}`, { recursive: true });
   cpSync(`${dist}/package`, `${checkout}/dist/package`, { recursive: true });
   // The tools of the build would come from a registry.
   const { devDependencies, workspaces, ...own } = JSON.parse(readFileSync(`${root}/package.json`, 'utf8'));
