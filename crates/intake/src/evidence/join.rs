@@ -38,6 +38,10 @@ struct Index {
     id_column: usize,
     /// The table's rows, sorted by ID.
     order: Vec<usize>,
+    /// Their IDs in one string, so that a search reads little memory.
+    ids: String,
+    /// Where each row's ID is in `ids`.
+    spans: Vec<Range<usize>>,
     /// The first row of each ID whose rows disagree, with each column in which they do.
     disagreements: BTreeSet<(usize, usize)>,
     /// Built for the first message that has no row.
@@ -59,7 +63,12 @@ impl Index {
             }
             start += same_id.len();
         }
-        Index { id_column, order, disagreements, near_misses: OnceLock::new() }
+        let (mut ids, mut spans) = (String::new(), Vec::with_capacity(order.len()));
+        for id in order.iter().map(id) {
+            spans.push(ids.len()..ids.len() + id.len());
+            ids.push_str(id);
+        }
+        Index { id_column, order, ids, spans, disagreements, near_misses: OnceLock::new() }
     }
 }
 
@@ -225,14 +234,15 @@ impl Join {
     }
 
     pub(super) fn id(&self, row: usize) -> &str {
-        self.row(row).cell(self.id_column())
+        &self.index.ids[self.index.spans[row].clone()]
     }
 
     /// The rows that have exactly this ID.
     pub(crate) fn find(&self, id: &str) -> Range<usize> {
-        let id_at = |at: &usize| self.table.rows[*at].cell(self.id_column());
-        let start = self.index.order.partition_point(|at| id_at(at) < id);
-        let rest = &self.index.order[start..];
+        let id_at = |span: &Range<usize>| &self.index.ids.as_bytes()[span.clone()];
+        let id = id.as_bytes();
+        let start = self.index.spans.partition_point(|at| id_at(at) < id);
+        let rest = &self.index.spans[start..];
         // Most IDs have no second row, which saves a search.
         let count = match rest.iter().take(2).take_while(|at| id_at(at) == id).count() {
             2 => rest.partition_point(|at| id_at(at) == id),

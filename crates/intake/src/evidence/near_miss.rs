@@ -24,6 +24,7 @@ impl NearMisses {
             other_cells.extend(cells.filter(|cell| !is_coincidence(cell, id)).map(hash));
         }
         other_cells.sort_unstable();
+        other_cells.dedup();
         let ids = rows.iter().map(|row| row.cell(id_column));
         NearMisses { rewritten: SimilarIds::new(ids.filter(|id| !is_plain(id))), other_cells }
     }
@@ -64,8 +65,9 @@ fn is_coincidence(cell: &str, row_id: &str) -> bool {
     cell.len() == row_id.len() && is_digits(cell) && is_digits(row_id)
 }
 
+/// The length is in the top bits, so a search for a length that no cell has always takes the same, cached path.
 fn hash(cell: &str) -> u64 {
     let mut hasher = DefaultHasher::new();
     hasher.write(cell.as_bytes());
-    hasher.finish()
+    ((cell.len() as u64) << 56) | (hasher.finish() >> 8)
 }
