@@ -150,7 +150,7 @@ impl Settings {
         let encoding = |statement: &Statement| statement.body_encoding.as_ref().map(|it| it.value);
         let own = self.overrides.get(&index).and_then(encoding);
         message.answer(own.or(encoding(&self.rules.blanket.statement)));
-        if own.is_none() && self.rules.has_encoding_rules() {
+        if own.is_none() && self.rules.has_encoding_rules {
             let rules = self.rules.matching(&self.rules.values(&self.fields(message, export)));
             message.answer(encoding(&self.rules.combine(&rules).statement));
         }

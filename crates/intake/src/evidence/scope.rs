@@ -133,6 +133,8 @@ pub(crate) struct RuleSet {
     pub(crate) paths: Vec<Path>,
     rules: Vec<CompiledRule>,
     index: RuleIndex,
+    /// Whether any rule states how a body is encoded.
+    pub(crate) has_encoding_rules: bool,
     /// For each evidence file, the columns on which a message's rows must agree.
     decisive_columns: Vec<Vec<usize>>,
 }
@@ -187,6 +189,7 @@ impl RuleSet {
             if scope.rules_out_effect() {
                 scope.cleared_files = conditions.iter().filter_map(|it| set.paths[it.path].join()).collect();
             }
+            set.has_encoding_rules |= scope.statement.body_encoding.is_some();
             set.add_created_path(&scope);
             set.rules.push(CompiledRule { conditions, scope });
         }
@@ -263,10 +266,6 @@ impl RuleSet {
                     .then_some(path)
             })
         })
-    }
-
-    pub(crate) fn has_encoding_rules(&self) -> bool {
-        self.rules.iter().any(|rule| rule.scope.statement.body_encoding.is_some())
     }
 
     pub(crate) fn rows_conflict(&self, fields: &Fields<'_>, join: usize) -> bool {
