@@ -174,7 +174,8 @@ fn every_output_reports_evidence_that_matches_nothing() {
         ("--body", "No row"),
         ("--json", "unmatched_join"),
     ] {
-        triage(&format!("ledger-quoted-id.json --join ../incident/provider.csv {output}"))
-            .assert_prints(0, &[notice]);
+        let line = format!("ledger-quoted-id.json --join ../incident/provider.csv {output}");
+        triage(&line).assert_prints(1, &["provider.csv"]);
+        triage(&format!("{line} --expect-unmatched provider.csv")).assert_prints(0, &[notice]);
     }
 }

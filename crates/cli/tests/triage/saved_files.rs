@@ -174,6 +174,28 @@ fn an_id_in_another_column_holds_its_message() {
 }
 
 #[test]
+fn an_id_among_other_text_holds_its_message_and_must_agree_with_an_exact_row() {
+    for cell in ["Order 1000", "1000 (retry)", "shop/1000", "€1000", "“1000”", "1000:", "1000|2"] {
+        let run = with_rows(&["1000", "op-1", "100"], &format!("{cell},charged\nop-1,declined\n"));
+        assert_eq!(reasons(&run), ["similar_row_id", "sent", "sent"], "{cell}");
+        with_rows(&["1000"], &format!("1000,declined\n{cell},charged\n"))
+            .assert_prints(2, &["contradicting_row", "provider.csv:3"]);
+    }
+    let swapped = with_rows(&["1000", "op-1"], "op-1,declined\ncharged,\"1,000\"\n");
+    assert_eq!(reasons(&swapped), ["similar_row_id", "sent"]);
+}
+
+#[test]
+fn a_report_that_matches_nothing_holds_everything_until_that_is_expected() {
+    let charges = || Charges::new(&["op-1"]).with_report("charge,status\nch-9,captured\n");
+    let by_id = [["operation_id", "op-1", "none"]];
+    for (charges, flags) in [(charges(), "--effect-known --json"), (charges().with_rules(&by_id), "--json")] {
+        assert_eq!(reasons(&charges.run(flags)), ["unmatched_input"]);
+        assert_eq!(reasons(&charges.run(&format!("{flags} --expect-unmatched provider.csv"))), ["sent"]);
+    }
+}
+
+#[test]
 fn a_swapped_row_beside_the_own_row_is_refused() {
     with_rows(&["op-7"], "op-7,declined\ncharged,op-7\n")
         .assert_prints(2, &["contradicting_row", "provider.csv:3"]);
@@ -195,7 +217,8 @@ fn a_status_code_that_equals_a_numeric_id_is_not_a_swap() {
 #[test]
 fn a_report_with_the_ids_in_two_columns_holds_the_messages_that_it_lists() {
     let report = "charge,reference,description,status\nch-1,op-1,op-1,captured\n";
-    let run = Charges::new(&["op-1", "op-2"]).with_report(report).run("--effect-known --json");
+    let flags = "--effect-known --expect-unmatched provider.csv --json";
+    let run = Charges::new(&["op-1", "op-2"]).with_report(report).run(flags);
     assert_eq!(reasons(&run), ["similar_row_id", "sent"]);
 }
 

@@ -2,14 +2,14 @@
 
 use crate::evidence::join::{Join, fold_boolean};
 use crate::evidence::join_file::Table;
-use crate::evidence::similar_id::{SimilarIds, is_digits, is_plain};
+use crate::evidence::similar_id::{SimilarIds, is_digits, is_plain, plain_forms};
 use std::hash::{DefaultHasher, Hasher as _};
 
 /// What an evidence file has besides its plain IDs.
 #[derive(Debug)]
 pub(super) struct NearMisses {
     rewritten: SimilarIds,
-    /// The sorted hashes of the other columns' cells. A collision can only hold a message.
+    /// The sorted hashes of the other columns' cells, and of the words in an ID. A collision can only hold a message.
     other_cells: Vec<u64>,
 }
 
@@ -22,6 +22,11 @@ impl NearMisses {
             let id = row.cell(id_column);
             let cells = row.cells().skip(counters).filter(|cell| !cell.is_empty() && *cell != id);
             other_cells.extend(cells.filter(|cell| !is_coincidence(cell, id)).map(hash));
+            other_cells.extend(words(id).map(hash));
+            // A row whose ID has no digit is likely swapped, and its real ID may be rewritten too.
+            if !id.contains(|it: char| it.is_ascii_digit()) {
+                other_cells.extend(row.cells().flat_map(plain_forms).map(|form| hash(&form)));
+            }
         }
         other_cells.sort_unstable();
         other_cells.dedup();
@@ -44,8 +49,10 @@ pub(super) fn find_contradiction(join: &Join, is_matched: &[bool], columns: &[us
     let may_be_rewritten = !unmatched.is_empty() && (0..join.row_count()).any(|row| !is_plain(join.id(row)));
     let ids = may_be_rewritten.then(|| SimilarIds::new(matched.iter().map(|row| join.id(*row))));
     let is_rewritten = |row: usize| {
-        let own = ids.as_ref().and_then(|ids| ids.find(join.id(row))).map(|at| matched[at]);
-        own.is_some_and(|own| columns.iter().any(|column| cell(own, *column) != cell(row, *column)))
+        let similar = ids.as_ref().and_then(|ids| ids.find(join.id(row))).map(|at| matched[at]);
+        let named =
+            words(join.id(row)).filter_map(|word| join.find(word).next()).filter(|own| is_matched[*own]);
+        named.chain(similar).any(|own| columns.iter().any(|column| cell(own, *column) != cell(row, *column)))
     };
     // The row has the ID where the message's own row has a status.
     let is_swapped = |row: usize, column: usize| {
@@ -58,6 +65,12 @@ pub(super) fn find_contradiction(join: &Join, is_matched: &[bool], columns: &[us
         })
     };
     unmatched.into_iter().find(|row| is_rewritten(*row) || columns.iter().any(|it| is_swapped(*row, *it)))
+}
+
+/// The IDs that a cell such as `Order 1000` or `shop/1000` may name. It has none if it is one word, as `op-1` is.
+fn words(cell: &str) -> impl Iterator<Item = &str> {
+    let words = cell.split(|it: char| !it.is_alphanumeric() && !"-_.,".contains(it));
+    words.filter(|word| !word.is_empty() && word.len() < cell.len())
 }
 
 /// Whether a cell is an amount or a count that could equal a numeric ID. The row then has its own ID, of the same length.

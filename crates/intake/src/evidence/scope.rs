@@ -230,6 +230,12 @@ impl RuleSet {
         self.rules.iter().any(|rule| rule.scope.statement.effect_known.is_some())
     }
 
+    /// Whether a side effect is ruled out for any message. `matches` counts each rule's messages.
+    pub(crate) fn rules_out_any_effect(&self, matches: &[usize]) -> bool {
+        self.blanket.rules_out_effect()
+            || self.rules.iter().zip(matches).any(|(rule, count)| *count > 0 && rule.scope.rules_out_effect())
+    }
+
     /// The paths in the `where` of the rule at this index.
     pub(crate) fn paths_of(&self, rule: usize) -> impl Iterator<Item = &Path> {
         self.conditions(rule).iter().map(|it| &self.paths[it.path])

@@ -1,4 +1,4 @@
-//! Finds the evidence files and paths that match no message while a rule depends on them.
+//! Finds the evidence files and paths that match no message while a statement depends on them.
 //!
 //! A wrong file or a misspelled path looks like an absence of evidence, so the user must record that it is expected.
 
@@ -8,19 +8,26 @@ use crate::evidence::path::Path;
 use crate::evidence::terms::EXPECT_UNMATCHED;
 use crate::{Notice, Terms};
 
-/// A notice for each unmatched file or path that a rule depends on, unless `expect-unmatched` names it. `unseen` are the
+/// A notice for each unmatched file or path that a statement depends on, unless `expect-unmatched` names it. `unseen` are the
 /// paths at which no message has a value.
 pub(crate) fn unconfirmed(settings: &Settings, results: &Results, unseen: &[&Path]) -> Vec<Notice> {
     let is_expected = |name: &str| is_expected(&settings.terms, name);
+    let relied_on: Vec<&Path> =
+        settings.rules.paths_relied_on(&results.rule_matches).filter(|it| !is_expected(&it.text)).collect();
+    // Any statement that nothing took effect depends on each file's having no row that says otherwise.
+    let rules_out_effect = settings.rules.rules_out_any_effect(&results.rule_matches);
     let mut notices = Vec::new();
-    for path in settings.rules.paths_relied_on(&results.rule_matches).filter(|it| !is_expected(&it.text)) {
-        let file = path.join().map(|join| &results.joins[join]);
-        let notice = match file.filter(|it| it.matched_rows == 0) {
-            Some(file) if is_expected(&file.file) || is_expected(&file.name) => continue,
-            Some(file) => Notice { code: "unconfirmed_file", subject: file.file.clone() },
-            None if unseen.contains(&path) => Notice { code: "unconfirmed_path", subject: path.text.clone() },
-            None => continue,
-        };
+    for (join, file) in results.joins.iter().enumerate().filter(|(_, it)| it.matched_rows == 0) {
+        let is_relied_on = relied_on.iter().any(|path| path.join() == Some(join))
+            || rules_out_effect && !is_expected(&file.has_row_path());
+        if is_relied_on && !is_expected(&file.file) && !is_expected(&file.name) {
+            notices.push(Notice { code: "unconfirmed_file", subject: file.file.clone() });
+        }
+    }
+    let is_in_unmatched_file =
+        |path: &Path| path.join().is_some_and(|at| results.joins[at].matched_rows == 0);
+    for path in relied_on.into_iter().filter(|it| unseen.contains(it) && !is_in_unmatched_file(it)) {
+        let notice = Notice { code: "unconfirmed_path", subject: path.text.clone() };
         if !notices.contains(&notice) {
             notices.push(notice);
         }

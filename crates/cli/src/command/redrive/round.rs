@@ -163,7 +163,7 @@ impl Incident<'_> {
         self.ask_facts(triage)?;
         self.ask_stable_id(triage)?;
         self.match_evidence(triage)?;
-        triage.unmatched_file = self.ask_unmatched(triage)?;
+        self.ask_unmatched(triage)?;
         self.ask_copies(triage)?;
 
         let (parts, mut destinations, mut groups) = (self.parts(triage), ByNumber::new(), Vec::new());

@@ -6,25 +6,30 @@ use super::triage::Triage;
 use crate::command::Error;
 
 impl Incident<'_> {
-    /// Returns the first such file that is not stated to list none of the messages.
-    pub(super) fn ask_unmatched(&mut self, triage: &Triage<'_>) -> Result<Option<String>, Error> {
-        // The messages that a file lists by a replaced ID are known, and already held.
-        let has_lost_rows =
-            |file: &str| triage.lost_rows.iter().any(|it| it.file == file && !it.members.is_empty());
+    /// States that such files are expected, or else records the first one that may list a message.
+    pub(super) fn ask_unmatched(&mut self, triage: &mut Triage<'_>) -> Result<(), Error> {
         let joins = triage.analysis.joins().iter();
-        for join in joins.filter(|it| it.matched_rows == 0 && !has_lost_rows(&it.file)) {
-            let key = format!("lists-none:{}", join.file);
-            let file = self.context.options.display(&join.file);
-            let question = self.text("unmatched.question", &[("file", &file)]);
+        let files: Vec<_> = joins.filter(|it| it.matched_rows == 0).map(|it| it.file.clone()).collect();
+        for file in &files {
+            // The messages that a file lists by a replaced ID are known, and already held.
+            if triage.lost_rows.iter().any(|it| it.file == *file && !it.members.is_empty()) {
+                continue;
+            }
+            let key = format!("lists-none:{file}");
+            let question = self.text("unmatched.question", &[("file", &self.context.options.display(file))]);
             let answer = match self.recall(&key, &question)?.as_deref().and_then(Answer::parse) {
                 Some(saved) => saved,
                 None => self.choose_or_go_back(&question, YES_NO_UNKNOWN)?,
             };
             self.remember(&key, answer.id())?;
             if answer != Answer::Yes {
-                return Ok(Some(join.file.clone()));
+                triage.unmatched_file = Some(file.clone());
+                return Ok(());
             }
         }
-        Ok(None)
+        if files.is_empty() {
+            return Ok(());
+        }
+        triage.state(None, "expect-unmatched", Some(&files.join(","))).map_err(|it| self.invalid(&it))
     }
 }
