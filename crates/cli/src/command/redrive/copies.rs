@@ -133,11 +133,7 @@ impl Incident<'_> {
         let mut rows = sets.iter().flat_map(|set| &set.rows).map(|at| &triage.analysis.rows()[*at]);
         let wording =
             if rows.any(has_conflict) { Wording::HoldIfYesWithConflict } else { Wording::HoldIfYes };
-        let answer = match self.recall(&key, &question)?.as_deref().and_then(Answer::parse) {
-            Some(saved) => saved,
-            None => self.choose_worded_or_go_back(&question, &choices, wording)?,
-        };
-        self.remember(&key, answer.id()).map(|()| answer)
+        self.choose_once(&key, &question, &choices, wording)
     }
 }
 

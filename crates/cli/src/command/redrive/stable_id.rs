@@ -34,12 +34,7 @@ impl Incident<'_> {
         }
         let key = published_twice_key(path);
         let question = self.text("stable_id.question", &[("path", &self.context.options.display(path))]);
-        let answer = match self.recall(&key, &question)?.as_deref().and_then(Answer::parse) {
-            Some(saved) => saved,
-            None => self.choose_worded_or_go_back(&question, YES_NO_UNKNOWN, Wording::ReplaceIfYes)?,
-        };
-        self.remember(&key, answer.id())?;
-        Ok(answer == Answer::No)
+        Ok(self.choose_once(&key, &question, YES_NO_UNKNOWN, Wording::ReplaceIfYes)? == Answer::No)
     }
 
     /// The field that replaces `path`; `None` if the operator knows of none.

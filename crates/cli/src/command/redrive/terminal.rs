@@ -165,7 +165,7 @@ impl Incident<'_> {
         self.choose_worded_or_go_back(question, choices, Wording::Plain)
     }
 
-    pub(super) fn choose_worded_or_go_back(
+    fn choose_worded_or_go_back(
         &self,
         question: &str,
         choices: &[Answer],
@@ -203,6 +203,21 @@ impl Incident<'_> {
         self.print_question(question)?;
         self.say("answered", &[("answer", answer)])?;
         Ok(Some(answer.clone()))
+    }
+
+    /// Replays the answer with this key, or else asks for it and saves it.
+    pub(super) fn choose_once(
+        &mut self,
+        key: &str,
+        question: &str,
+        choices: &[Answer],
+        wording: Wording,
+    ) -> Result<Answer, Error> {
+        let answer = match self.recall(key, question)?.as_deref().and_then(Answer::parse) {
+            Some(saved) => saved,
+            None => self.choose_worded_or_go_back(question, choices, wording)?,
+        };
+        self.remember(key, answer.id()).map(|()| answer)
     }
 
     pub(super) fn remember(&mut self, key: &str, answer: &str) -> Result<(), Error> {

@@ -1,7 +1,7 @@
 //! Asks about an evidence file that matches no message, because it may list them by an ID that triage does not read.
 
 use super::Incident;
-use super::terminal::{Answer, YES_NO_UNKNOWN};
+use super::terminal::{Answer, Wording, YES_NO_UNKNOWN};
 use super::triage::Triage;
 use crate::command::Error;
 
@@ -17,12 +17,7 @@ impl Incident<'_> {
             }
             let key = format!("lists-none:{file}");
             let question = self.text("unmatched.question", &[("file", &self.context.options.display(file))]);
-            let answer = match self.recall(&key, &question)?.as_deref().and_then(Answer::parse) {
-                Some(saved) => saved,
-                None => self.choose_or_go_back(&question, YES_NO_UNKNOWN)?,
-            };
-            self.remember(&key, answer.id())?;
-            if answer != Answer::Yes {
+            if self.choose_once(&key, &question, YES_NO_UNKNOWN, Wording::Plain)? != Answer::Yes {
                 triage.unmatched_file = Some(file.clone());
                 return Ok(());
             }
