@@ -6,7 +6,6 @@ use delivery::{
 };
 use machine::Machine as _;
 use proptest::prelude::{ProptestConfig, prop_assert_eq, proptest};
-use proptest::test_runner::RngSeed;
 
 fn played(actions: &str, strategy: &str) -> Vec<TraceEntry> {
     let mut session = Session::new(Delivery::named("at-most-once").unwrap());
@@ -59,7 +58,7 @@ fn keys_are_equal_exactly_when_the_second_attempt_is_recognized() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(2_000))]
 
     /// Steps are also swapped and repeated, as the step editor allows.
     #[test]

@@ -65,8 +65,7 @@ fn is_counter(role: Role, numbers: &BTreeSet<String>) -> bool {
 #[cfg(test)]
 mod tests {
     use super::{Mask, Tokenizer};
-    use proptest::prelude::{ProptestConfig, Strategy, prop, prop_assert_eq, prop_oneof, proptest};
-    use proptest::test_runner::RngSeed;
+    use proptest::prelude::{Strategy, prop, prop_assert_eq, prop_oneof, proptest};
 
     fn word_or_code() -> impl Strategy<Value = String> {
         prop_oneof![
@@ -91,8 +90,6 @@ mod tests {
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
-
         #[test]
         fn no_word_or_code_is_ever_hidden(
             rows in prop::collection::vec((word_or_code(), variable(), word_or_code(), 0..99_999), 1..40),
