@@ -232,6 +232,8 @@ proptest! {
         let mut spread = options.clone();
         (spread.spread, spread.max_load) = (true, Some(analysis.week.peak.load.max(1)));
         let exported = analyze_as_crontab(text.as_bytes(), spread).proposal.unwrap().files.remove(0);
+        // A file of only no-break spaces is blank once they are fixed, and blank input is refused.
+        prop_assume!(!exported.trim_ascii().is_empty() || !analysis.jobs.is_empty());
         // Both crons accept the exported file, and it still has every command.
         let again = analyze_as_crontab(&exported, options);
         prop_assert!(again.files[0].crons.iter().all(|it| it.extent == Extent::All), "{:?}", again.files[0].crons);
