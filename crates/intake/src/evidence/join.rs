@@ -239,7 +239,11 @@ impl Join {
 
     /// The rows that have exactly this ID.
     pub(crate) fn find(&self, id: &str) -> Range<usize> {
-        let id_at = |span: &Range<usize>| &self.index.ids.as_bytes()[span.clone()];
+        let id_at = |span: &Range<usize>| {
+            #[cfg(test)]
+            super::growth::count_step();
+            &self.index.ids.as_bytes()[span.clone()]
+        };
         let id = id.as_bytes();
         let start = self.index.spans.partition_point(|at| id_at(at) < id);
         let rest = &self.index.spans[start..];

@@ -39,6 +39,8 @@ pub(super) struct TableRow {
 
 impl TableRow {
     pub(super) fn cell(&self, column: usize) -> &str {
+        #[cfg(test)]
+        super::growth::count_step();
         self.cells.get(column).map_or("", |cell| cell)
     }
 

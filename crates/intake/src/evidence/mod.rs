@@ -1,5 +1,7 @@
 //! The inputs that the user supplies besides the export: terms, rules, evidence files and the ledger.
 
+#[cfg(test)]
+mod growth;
 pub(crate) mod id_column;
 pub(crate) mod join;
 mod join_file;

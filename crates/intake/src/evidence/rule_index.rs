@@ -43,17 +43,3 @@ impl RuleIndex {
         rules
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::{Condition, Field, RuleIndex};
-
-    #[test]
-    fn a_message_is_compared_with_one_of_ten_thousand_rules() {
-        let condition = |path, value: String| Condition { path, accepted: [value].into() };
-        let rules: Vec<_> =
-            (0..10_000).map(|at| [condition(0, "charge".into()), condition(1, format!("op-{at}"))]).collect();
-        let index = RuleIndex::new(&rules.iter().map(<[_; 2]>::as_slice).collect::<Vec<_>>(), 2);
-        assert_eq!(index.candidates(&[Field::Text("charge".into()), Field::Text("op-4321".into())]), [4321]);
-    }
-}

@@ -156,6 +156,8 @@ pub(crate) struct Condition {
 impl Condition {
     /// `values` is the result of [`RuleSet::values`].
     pub(crate) fn is_met(&self, values: &[Field<'_>]) -> bool {
+        #[cfg(test)]
+        super::growth::count_step();
         values[self.path].compared_text().is_some_and(|text| self.accepted.contains(text))
     }
 }
