@@ -48,9 +48,23 @@ pub(super) fn decode(bytes: &[u8]) -> Result<(String, Encoding), Refusal> {
     Ok((text.replace("\r\n", "\n").chars().filter(|it| !is_invisible(*it)).map(plain).collect(), encoding))
 }
 
-/// The likeliest encoding of a file from Thailand, which may be truncated.
+/// The likeliest encoding of a file, which may be truncated.
 fn guess(bytes: &[u8]) -> &'static encoding_rs::Encoding {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(bytes, false);
-    detector.guess(Some(b"th"), Utf8Detection::Allow)
+    // Without the hint, a list of Thai nicknames is missed. With it, almost any code page passes for Thai.
+    let hint = has_only_thai_words(&WINDOWS_874.decode(bytes).0).then_some(&b"th"[..]);
+    detector.guess(hint, Utf8Detection::Allow)
+}
+
+/// Whether each word that has a Thai character could be a Thai word. `Tomáš` or `王伟`, read as Thai, could not.
+fn has_only_thai_words(text: &str) -> bool {
+    let is_thai = |it: char| ('ก'..='๛').contains(&it);
+    let is_leading_vowel = |it: char| ('เ'..='ไ').contains(&it);
+    let words = text.split(|it: char| !is_thai(it) && !it.is_ascii_alphabetic());
+    words.filter(|word| word.contains(is_thai)).all(|word| {
+        word.starts_with(|it| ('ก'..='ฮ').contains(&it) || is_leading_vowel(it))
+            && !word.ends_with(is_leading_vowel)
+            && word.chars().all(|it| ('ก'..='\u{e4c}').contains(&it))
+    })
 }

@@ -1,5 +1,6 @@
 //! Tests the gradebook on generated classes with known results, and on ambiguous inputs where it must not guess.
 
+mod code_pages;
 mod cut_hand_ins;
 mod forms;
 mod generator;
