@@ -1,6 +1,7 @@
 //! Turns the bytes of a file into text, in the encodings that spreadsheet programs write.
 
 use super::Refusal;
+use super::names::is_thai;
 use crate::finder::is_invisible;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{UTF_8, WINDOWS_874};
@@ -59,7 +60,6 @@ fn guess(bytes: &[u8]) -> &'static encoding_rs::Encoding {
 
 /// Whether each word that has a Thai character could be a Thai word. `Tomáš` or `王伟`, read as Thai, could not.
 fn has_only_thai_words(text: &str) -> bool {
-    let is_thai = |it: char| ('ก'..='๛').contains(&it);
     let is_leading_vowel = |it: char| ('เ'..='ไ').contains(&it);
     let words = text.split(|it: char| !is_thai(it) && !it.is_ascii_alphabetic());
     words.filter(|word| word.contains(is_thai)).all(|word| {
