@@ -186,6 +186,35 @@ fn an_id_among_other_text_holds_its_message_and_must_agree_with_an_exact_row() {
 }
 
 #[test]
+fn punctuation_beside_an_id_does_not_hide_it() {
+    for id in ["1000", "pay-7-a"] {
+        for cell in ["Order ID.", "ID, retry", "2000,ID", "ID-", "see ...ID"].map(|it| it.replace("ID", id)) {
+            let run = with_rows(&[id, "op-1"], &format!("\"{cell}\",charged\nop-1,declined\n"));
+            assert_eq!(reasons(&run), ["similar_row_id", "sent"], "{cell}");
+            with_rows(&[id], &format!("{id},declined\n\"{cell}\",charged\n"))
+                .assert_prints(2, &["contradicting_row", "provider.csv:3"]);
+        }
+    }
+    let grouped = with_rows(&["12", "12345", "op-2"], "\"12,345\",charged\nop-2,declined\n");
+    assert_eq!(reasons(&grouped), ["sent", "similar_row_id", "sent"]);
+}
+
+#[test]
+fn a_number_with_and_without_a_prefix_holds_a_message_that_has_no_row() {
+    for prefixed in ["ORD-1000", "ORD1000", "1000a"] {
+        for [id, cell] in [["1000", prefixed], [prefixed, "1000"]] {
+            let run = with_rows(&[id, "op-1", "100", "INV-100"], &format!("{cell},charged\nop-1,declined\n"));
+            assert_eq!(reasons(&run), ["similar_row_id", "sent", "sent", "sent"], "{id}");
+            assert_eq!(reasons(&with_rows(&[id], &format!("{id},declined\n{cell},charged\n"))), ["sent"]);
+        }
+    }
+    assert_eq!(
+        reasons(&with_rows(&["ORD-1000", "op-1"], "INV-1000,charged\nop-1,declined\n")),
+        ["sent", "sent"]
+    );
+}
+
+#[test]
 fn a_report_that_matches_nothing_holds_everything_until_that_is_expected() {
     let charges = || Charges::new(&["op-1"]).with_report("charge,status\nch-9,captured\n");
     let by_id = [["operation_id", "op-1", "none"]];

@@ -3,8 +3,8 @@
 use crate::error::{Error, ErrorKind, Location};
 use crate::evidence::join_file::{Table, TableRow};
 use crate::evidence::leaves::{beside_body, of_body};
-use crate::evidence::near_miss::NearMisses;
-use crate::evidence::similar_id::{is_scientific, plain_forms};
+use crate::evidence::near_miss::{NearMisses, number_in};
+use crate::evidence::similar_id::{is_digits, is_scientific, plain_forms};
 use crate::evidence::text::not_utf8;
 use crate::sort::SortByIndex as _;
 use crate::{Analysis, Notice};
@@ -46,6 +46,8 @@ struct Index {
     disagreements: BTreeSet<(usize, usize)>,
     /// Built for the first message that has no row.
     near_misses: OnceLock<NearMisses>,
+    /// The numbers in IDs such as `ORD-1000`. Built for the first numeric operation ID that has no row.
+    numbers: OnceLock<BTreeSet<String>>,
 }
 
 impl Index {
@@ -68,7 +70,15 @@ impl Index {
             spans.push(ids.len()..ids.len() + id.len());
             ids.push_str(id);
         }
-        Index { id_column, order, ids, spans, disagreements, near_misses: OnceLock::new() }
+        Index {
+            id_column,
+            order,
+            ids,
+            spans,
+            disagreements,
+            near_misses: OnceLock::new(),
+            numbers: OnceLock::new(),
+        }
     }
 }
 
@@ -260,6 +270,17 @@ impl Join {
         let index = || NearMisses::new(&self.table, self.id_column());
         self.index.near_misses.get_or_init(index).contains(id)
             || plain_forms(id).iter().any(|form| !self.find(form).is_empty())
+    }
+
+    /// Whether a row has `ORD-1000` for the ID `1000`, or `1000` for the ID `ORD-1000`.
+    pub(crate) fn has_same_number(&self, id: &str) -> bool {
+        if is_digits(id) {
+            let numbers = || {
+                (0..self.row_count()).filter_map(|row| number_in(self.id(row))).map(str::to_owned).collect()
+            };
+            return self.index.numbers.get_or_init(numbers).contains(id);
+        }
+        number_in(id).is_some_and(|number| !self.find(number).is_empty())
     }
 
     /// The value that the rows of one ID have in a column; `None` if they disagree. `rows` is from [`Join::find`], and not empty.

@@ -67,10 +67,20 @@ pub(super) fn find_contradiction(join: &Join, is_matched: &[bool], columns: &[us
     unmatched.into_iter().find(|row| is_rewritten(*row) || columns.iter().any(|it| is_swapped(*row, *it)))
 }
 
-/// The IDs that a cell such as `Order 1000` or `shop/1000` may name. It has none if it is one word, as `op-1` is.
+/// The IDs that a cell such as `Order 1000` or `shop/1000` may name. It has none if it is one word, as `op-1` and `1,000` are.
 fn words(cell: &str) -> impl Iterator<Item = &str> {
-    let words = cell.split(|it: char| !it.is_alphanumeric() && !"-_.,".contains(it));
-    words.filter(|word| !word.is_empty() && word.len() < cell.len())
+    const JOINERS: [char; 3] = ['-', '_', '.'];
+    let is_grouped = cell.contains(',') && plain_forms(cell).iter().any(|form| is_digits(form));
+    let words = cell.split(|it: char| !it.is_alphanumeric() && !JOINERS.contains(&it));
+    words
+        .map(|word| word.trim_matches(JOINERS))
+        .filter(move |word| !is_grouped && !word.is_empty() && word.len() < cell.len())
+}
+
+/// The number of an ID such as `ORD-1000`, which has one number and other text.
+pub(super) fn number_in(id: &str) -> Option<&str> {
+    Some(id.trim_matches(|it: char| !it.is_ascii_digit()))
+        .filter(|number| number.len() < id.len() && is_digits(number))
 }
 
 /// Whether a cell is an amount or a count that could equal a numeric ID. The row then has its own ID, of the same length.

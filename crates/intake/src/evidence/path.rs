@@ -250,7 +250,13 @@ impl<'a> Fields<'a> {
 
     /// Whether an evidence file has no row for the message, but one whose ID may be a rewritten form of the message's.
     pub(crate) fn has_only_similar_row(&self, join: usize) -> bool {
-        !self.has_row(join) && self.ids().into_iter().flatten().any(|id| self.joins[join].has_similar(id))
+        if self.has_row(join) {
+            return false;
+        }
+        // A numeric message ID is a broker's counter, which equals an order's number only by chance.
+        let (file, ids @ [operation, _]) = (&self.joins[join], self.ids());
+        ids.into_iter().flatten().any(|id| file.has_similar(id))
+            || operation.is_some_and(|id| file.has_same_number(id))
     }
 
     pub(crate) fn body(&self) -> Option<&Object<'a>> {
