@@ -75,7 +75,7 @@ fn scalar(text: &str, span: Range<usize>, value: &str, style: Style, is_shared: 
     let is_fragile =
         is_plain && value.split(' ').next().is_some_and(|it| it.contains('-') && it.contains('/'));
     let (value, kind) = match value {
-        "" | "~" | "null" if is_plain => ("", Kind::Null),
+        _ if is_plain && yaml::is_null(value) => ("", Kind::Null),
         _ if value.contains("____") && source.contains("{{") => (source.trim(), Kind::Dynamic),
         _ if value.contains('$') || value.contains("<%") => (value, Kind::Dynamic),
         _ if is_plain && source.starts_with(['*', '@']) => (source, Kind::Unquoted),

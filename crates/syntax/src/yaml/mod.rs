@@ -3,7 +3,7 @@
 mod continuations;
 mod values;
 
-pub use values::read;
+pub use values::{is_null, read};
 
 use crate::error::{Error, ErrorKind};
 use crate::tree::DEEPEST;

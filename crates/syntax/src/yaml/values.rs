@@ -81,12 +81,17 @@ fn tagged(tag: Option<&str>, node: Node) -> Node {
     Node { value: Value::Map(vec![Member { name, at: span.from, node }]), span }
 }
 
+/// Whether a scalar without quotes is null, by YAML's core schema.
+pub fn is_null(plain: &str) -> bool {
+    matches!(plain, "" | "~" | "null" | "Null" | "NULL")
+}
+
 fn plain(text: &str) -> Value {
     if let Some(name) = maven_property(text) {
         return Value::Unknown(name.to_owned());
     }
     match text {
-        "" | "~" | "null" | "Null" | "NULL" => Value::Null,
+        _ if is_null(text) => Value::Null,
         "true" | "True" | "TRUE" | "yes" | "Yes" => Value::Bool(true),
         "false" | "False" | "FALSE" | "no" | "No" => Value::Bool(false),
         _ => number(text).map_or_else(|| Value::Text(text.to_owned()), Value::Number),

@@ -7,6 +7,7 @@ use crate::helm::SETTING_KEYS;
 use crate::readers::settings::{Scope, Settings, default_value};
 use crate::readers::tree::{Kind, Node};
 use crate::readers::{Output, expression, kubernetes};
+use syntax::yaml;
 
 /// What a `CronJob` has for one setting.
 enum Setting<'a> {
@@ -121,8 +122,7 @@ fn own_node<'a>(outcome: &Outcome<'a>) -> Option<&'a Node> {
 impl<'a> Setting<'a> {
     fn of(rendering: &Rendering<'a>, key: &str, values: &Values<'a>) -> Self {
         let mut possible = rendering.outcomes(key, values);
-        let is_null = |it: &Outcome| matches!(it.text(), Some("" | "~" | "null" | "Null" | "NULL"));
-        possible.retain(|it| it.truth != Truth::No && !is_null(it));
+        possible.retain(|it| it.truth != Truth::No && !it.text().is_some_and(yaml::is_null));
         // A spec has each key once, so a certain value excludes the others.
         let certain = possible.iter().rfind(|it| it.truth == Truth::Yes && it.text().is_some());
         match certain {
