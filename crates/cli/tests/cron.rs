@@ -221,19 +221,34 @@ fn each_outcome_has_its_status_and_explanation() {
 }
 
 #[test]
-fn notes_are_redacted_and_no_format_prints_control_characters() {
+fn reports_are_redacted_and_no_format_prints_control_characters() {
     let jobs = "@daily mail user@example.com \u{1b}[2J\u{9b}\nuser@example.com \u{1b} * * * a\n";
     for (format, is_exact) in [
         ("text", false),
         ("markdown", false),
         ("sarif", false),
         ("text --no-redact", true),
-        ("json", true),
-        ("csv", true),
+        ("json", false),
+        ("csv", false),
+        ("json --no-redact", true),
+        ("csv --no-redact", true),
     ] {
         let text = cron(&format!("--format {format}"), jobs).stdout;
         assert_eq!(text.contains("user@example.com"), is_exact, "{text}");
         assert!(!text.is_empty() && !text.contains(['\u{1b}', '\u{9b}']), "{text:?}");
+    }
+}
+
+#[test]
+fn each_spelling_of_yamls_null_is_no_time_zone_unless_it_is_quoted() {
+    let job = |zone: &str| format!("kind: CronJob\nspec:\n  schedule: 0 2 * * *\n  timeZone: {zone}\n");
+    for zone in ["null", "Null", "NULL", "~", ""] {
+        let job = &report("--strict", &job(zone))["jobs"][0];
+        assert_eq!(json!([job["zone"], job["starts"]]), json!([null, 7]), "{zone}");
+    }
+    for text in ["'null'", "\"Null\"", "'NULL'", "'~'", "nULL"] {
+        let run = cron("", &job(text));
+        assert!(run.status == 1 && run.stdout.contains("[unknown_zone]"), "{text}: {}", run.stdout);
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod check;
 mod config;
+mod config_secrets;
 mod cron;
 mod cron_certainty;
 mod cron_chart_agreement;
@@ -9,7 +10,9 @@ mod cron_charts;
 mod cron_chart_rendering;
 mod cron_doubts;
 mod cron_mistakes;
+mod cron_other_weeks;
 mod cron_projects;
+mod cron_secrets;
 mod cron_unchecked;
 mod cron_users;
 mod cron_verdicts;

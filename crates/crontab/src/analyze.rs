@@ -1,6 +1,7 @@
 //! The entry point: reads the inputs, computes their week and proposes moves.
 
 use crate::date::{DAY, civil_date, monday};
+use crate::other_weeks::report_other_weeks;
 use crate::plan::Plan;
 use crate::readers::{ReadOptions, UnitFiles};
 use crate::slot::{Slot, slots, zone_names};
@@ -66,6 +67,7 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
     let unmet_dependencies = plan.check_dependencies(&week, &files, &jobs);
     count_runs(&week, &mut jobs);
     report_idle_jobs(&jobs, &mut files);
+    report_other_weeks(&week, &plan, &jobs, &mut files);
     report_unknown_zones(&week, &mut files);
     files.iter_mut().for_each(File::doubt_githubs_own_limits);
     files

@@ -50,6 +50,7 @@ mod look_alike;
 mod mend;
 mod occupancy;
 mod order;
+mod other_weeks;
 mod outcome;
 mod project;
 mod readers;

@@ -1,6 +1,6 @@
 //! The source line under a diagnostic: redacted, shortened and free of control characters.
 
-use crate::{Options, printable, redact};
+use crate::{Options, printable};
 use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
 use scanner::{Input, decode};
 use std::ops::Range;
@@ -63,10 +63,7 @@ impl Excerpt {
 
     /// The text to show, and the span to underline.
     fn visible(&self, options: Options) -> (String, Range<usize>) {
-        let clean = |text: &str| {
-            let text = if options.redact { redact(text, options.language) } else { text.into() };
-            printable(&text.replace('\t', " ")).into_owned()
-        };
+        let clean = |text: &str| printable(&options.redacted(text).replace('\t', " ")).into_owned();
         // The line is redacted whole, because the position may be inside a secret.
         let (text, prefix) = (clean(&self.text), clean(&self.text[..self.offset]));
         let offset =

@@ -4,6 +4,7 @@ use crate::redaction::secret_label;
 use crate::text::truncate;
 use crate::{Color, Language, printable, redact};
 use serde::Deserialize;
+use std::borrow::Cow;
 
 /// An output format. A tool that lacks one returns [`std::io::ErrorKind::Unsupported`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Deserialize)]
@@ -54,11 +55,15 @@ const MAX_SHOWN: usize = 300;
 pub(crate) const MAX_SCANNED: usize = 4000;
 
 impl Options {
+    /// A user's text, redacted if enabled, and otherwise unchanged.
+    pub fn redacted<'a>(&self, text: &'a str) -> Cow<'a, str> {
+        if self.redact { redact(text, self.language) } else { text.into() }
+    }
+
     /// A user's value as people read it: redacted if enabled, truncated, and on one line without control characters.
     pub fn display(&self, value: &str) -> String {
         let value = truncate(value, MAX_SCANNED);
-        let value = if self.redact { redact(&value, self.language) } else { (*value).into() };
-        printable(&truncate(&value, MAX_SHOWN)).into_owned()
+        printable(&truncate(&self.redacted(&value), MAX_SHOWN)).into_owned()
     }
 
     /// Like [`Options::display`], and also hides any value of a field that is named like a secret.
@@ -69,7 +74,7 @@ impl Options {
 
     /// Shows the masked `pattern` of a field's values, or else `example` if that has something to redact, which a mask could disguise.
     pub fn display_kind(&self, path: &str, pattern: Option<&str>, example: &str) -> String {
-        let is_plain = || !self.redact || redact(example, self.language) == example;
+        let is_plain = || self.redacted(example) == example;
         self.display_field(path, pattern.filter(|_| is_plain()).unwrap_or(example))
     }
 

@@ -1,10 +1,13 @@
 //! Hides personal data and secrets, detected by pattern and check digit.
 
+mod commands;
+
 use crate::{Catalog, Language};
 use regex_lite::Regex;
 use scanner::Scanner;
 use serde_json::Value;
 use std::borrow::Cow;
+use std::ops::Range;
 use std::sync::OnceLock;
 
 static MESSAGES: Catalog = Catalog::new(
@@ -17,32 +20,47 @@ struct Detector {
     kind: &'static str,
     /// A cheap test of the lowercased text, which spares most values the pattern.
     may_match: fn(&str) -> bool,
-    /// Group 1 is hidden; the rest is context.
+    /// Group 1 is hidden; the rest is context. If the group is an opening quote, so is the string that it starts.
     pattern: &'static str,
     is_valid: fn(&str) -> bool,
 }
 
 const LONG_NUMBER: &str = r"(?:^|[^\w.-])(\d(?:[ -]?\d){12,18})(?:$|[^\w-])";
 
-/// Applied in order. No replacement matches a later pattern.
-const DETECTORS: [Detector; 9] = [
+/// Applied in order, after the passwords on command lines.
+const DETECTORS: [Detector; 11] = [
     Detector {
         kind: "secret",
         may_match: |text| text.contains("://"),
-        pattern: r"://([^\s/:@]*:[^\s/@]+)@",
+        // A password may have an unescaped `@` or `/`, but digits before a `/` are a port.
+        pattern: r#"://([^\s/:]*:(?:[^\s/@]+|\d*[^\s/@\d"'][^\s@"']*)(?:@[^\s/@"',]+)*)@"#,
+        is_valid: |_| true,
+    },
+    // Before the names, whose value would be only the scheme.
+    Detector {
+        kind: "secret",
+        may_match: |text| contains_any(text, &["bearer", "basic"]),
+        pattern: r"(?i)\b(?:bearer|basic)\s{1,3}([\w.~+/=-]{8,})",
+        is_valid: |_| true,
+    },
+    // A header's whole value, which has spaces and semicolons.
+    Detector {
+        kind: "secret",
+        may_match: |text| text.contains("cookie"),
+        pattern: r#"(?i)cookie\\*["']?[ \t]*[=:]>?[ \t]*(\\*["']|\[[^\]\n]*\]|(?:[ \t]*(?:=\\*"[^\s"]*"|[^\s"']))+)"#,
+        is_valid: |_| true,
+    },
+    Detector {
+        kind: "secret",
+        may_match: |text| text.contains("sess"),
+        pattern: r#"(?i)(?:session(?:[-_]?id)?|sessid)=(\\*["']|[^\s,;&}"']+)"#,
         is_valid: |_| true,
     },
     // A name and its value, also with escaped quotes and in a serialized PHP object, such as a Laravel job.
     Detector {
         kind: "secret",
         may_match: |text| contains_any(text, &["passw", "pwd", "secret", "token", "key", "sig"]),
-        pattern: r#"(?i)(?:password|passwd|pwd|secret|token|(?:api|access|private|secret)[-_]?key|signature|\bsig)\\*["']?(?:\s{0,3}[=:]\s{0,3}|;s:\d+:)(\\*"[^"]*"?|'[^']*'?|[^\s,;&}"']+)"#,
-        is_valid: |_| true,
-    },
-    Detector {
-        kind: "secret",
-        may_match: |text| contains_any(text, &["bearer", "basic"]),
-        pattern: r"(?i)\b(?:bearer|basic)\s{1,3}([\w.~+/=-]{8,})",
+        pattern: r#"(?i)(?:password|passwd|pwd|secret|token|(?:api|access|private|secret)[-_]?key|signature|\bsig)\\*["']?(?:\s*[=:]\s*|;s:\d+:)(\\*["']|[^\s,;&}"']+)"#,
         is_valid: |_| true,
     },
     // JSON Web Tokens, and the keys of clouds, model providers, code hosts and chats.
@@ -90,10 +108,48 @@ const DETECTORS: [Detector; 9] = [
 static COMPILED: [OnceLock<Regex>; DETECTORS.len()] = [const { OnceLock::new() }; DETECTORS.len()];
 
 /// Replaces secrets, email addresses, and card, bank account, Thai ID and phone numbers with a label. Names are not detected.
+///
+/// A redacted text stays the same if it is redacted again.
 pub fn redact(text: &str, language: Language) -> Cow<'_, str> {
     let lowercase = text.to_ascii_lowercase();
     let candidates = DETECTORS.iter().zip(&COMPILED).filter(|(detector, _)| (detector.may_match)(&lowercase));
-    candidates.fold(text.into(), |text, (detector, regex)| detector.apply(regex, text, language))
+    let passwords = if text.contains(['-', '=']) { commands::passwords(text) } else { Vec::new() };
+    candidates.fold(replace(text.into(), passwords, "secret", language), |text, (detector, regex)| {
+        let found = detector.find(regex, &text);
+        replace(text, found, detector.kind, language)
+    })
+}
+
+/// Replaces each range with the label for `kind`, unless it is already hidden.
+fn replace<'a>(
+    text: Cow<'a, str>,
+    ranges: Vec<Range<usize>>,
+    kind: &str,
+    language: Language,
+) -> Cow<'a, str> {
+    let (mut redacted, mut copied) = (String::new(), 0);
+    for range in ranges.into_iter().filter(|it| !starts_with_label(&text[it.start..])) {
+        redacted.extend([&text[copied..range.start], MESSAGES.get(language, kind)]);
+        copied = range.end;
+    }
+    if copied == 0 { text } else { (redacted + &text[copied..]).into() }
+}
+
+fn starts_with_label(text: &str) -> bool {
+    [Language::En, Language::Th].iter().any(|it| text.starts_with(MESSAGES.get(*it, "secret")))
+}
+
+/// The length of the string that starts `text`, with its quotes, which may be escaped. Without a closing quote, it is all of `text`.
+fn quoted_length(text: &str) -> usize {
+    let escapes = text.len() - text.trim_start_matches('\\').len();
+    let (quote, mut backslashes) = (text.as_bytes()[escapes], 0);
+    for (at, byte) in text.bytes().enumerate().skip(escapes + 1) {
+        if byte == quote && (backslashes <= escapes || backslashes % 2 == 0) {
+            return at + 1;
+        }
+        backslashes = if byte == b'\\' { backslashes + 1 } else { 0 };
+    }
+    text.len()
 }
 
 /// Parts of the names of fields that hold secrets, in lowercase and without separators.
@@ -154,18 +210,19 @@ pub(crate) fn hide_secret_fields(json: &str, language: Language) -> String {
 }
 
 impl Detector {
-    fn apply<'a>(&self, regex: &OnceLock<Regex>, text: Cow<'a, str>, language: Language) -> Cow<'a, str> {
+    fn find(&self, regex: &OnceLock<Regex>, text: &str) -> Vec<Range<usize>> {
         let regex = regex.get_or_init(|| Regex::new(self.pattern).expect("a test uses every pattern"));
-        let (mut redacted, mut copied, mut searched) = (String::new(), 0, 0);
+        let (mut ranges, mut searched) = (Vec::new(), 0);
         // Resume after the group, not the match: one separator can be the context of two values.
-        while let Some(found) = regex.captures_at(&text, searched).and_then(|groups| groups.get(1)) {
-            searched = found.end();
+        while let Some(found) = regex.captures_at(text, searched).and_then(|groups| groups.get(1)) {
+            let is_quote = matches!(found.as_str().trim_start_matches('\\'), "\"" | "'");
+            searched =
+                if is_quote { found.start() + quoted_length(&text[found.start()..]) } else { found.end() };
             if (self.is_valid)(found.as_str()) {
-                redacted.extend([&text[copied..found.start()], MESSAGES.get(language, self.kind)]);
-                copied = searched;
+                ranges.push(found.start()..searched);
             }
         }
-        if copied == 0 { text } else { (redacted + &text[copied..]).into() }
+        ranges
     }
 }
 
@@ -181,10 +238,13 @@ fn digits(text: &str) -> impl DoubleEndedIterator<Item = u32> {
     text.chars().filter_map(|it| it.to_digit(10))
 }
 
-/// The Luhn check (ISO/IEC 7812-1).
+/// An issuer's prefix, and the Luhn check (ISO/IEC 7812-1). Only Mir's and Mastercard's start with 2, as dates do.
 fn is_card(text: &str) -> bool {
+    let prefix = digits(text).take(4).fold(0, |number, digit| number * 10 + digit);
+    let has_issuer =
+        matches!((prefix, digits(text).count()), (2200..=2204, 16..) | (2221..=2720, 16) | (3000..=6999, _));
     let products = digits(text).rev().zip([1, 2].into_iter().cycle()).map(|(digit, weight)| digit * weight);
-    text.starts_with(['3', '4', '5', '6']) && products.map(|it| it / 10 + it % 10).sum::<u32>() % 10 == 0
+    has_issuer && products.map(|it| it / 10 + it % 10).sum::<u32>() % 10 == 0
 }
 
 /// The last of 13 digits checks the others, weighted from 13 down to 2.

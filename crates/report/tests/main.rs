@@ -3,4 +3,5 @@
 mod cron_diagnostics;
 mod messages;
 mod plan;
+mod redaction;
 mod triage;

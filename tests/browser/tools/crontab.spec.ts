@@ -27,6 +27,15 @@ test('an impossible date gets a warning instead of a tick', async ({ page, opene
   await expect(page.getByText(words.diagnostics.none)).toHaveCount(0);
 });
 
+test('a monthly job beside another leaves the load limit unchecked in other weeks', async ({ page, opened }) => {
+  await opened();
+  await enter(page, '0 2 1 * * bill\n0 2 * * * backup');
+  await expect(diagnostics(page)).toHaveText([/Warning.*one week only/s]);
+  await expect(page.getByText(words.status.otherWeeks).first()).toBeVisible();
+  await enter(page, '0 2 1 * * bill');
+  await expect(page.getByText(words.diagnostics.none)).toBeVisible();
+});
+
 test('a single schedule is explained, with its system and next runs and no false alarm', async ({ page, opened }) => {
   await opened();
   for (const text of ['30 2 * * 1-5 /bin/report', '30 2 * * 1-5']) {

@@ -61,7 +61,8 @@ test('the CLI, the package and the page write the same report', { tag: '@gate' }
       const args = [...flags, ...Object.keys(files), '--format', format, '--lang', language, ...(spread ? ['--spread'] : [])];
       const { stdout, stderr, status } = nativeCli(args, { cwd });
       expect(status, stderr).toBe(1);
-      expect(stdout.includes(EMAIL), format).toBe(format === 'json' || format === 'csv');
+      // Only a rewritten file is exact.
+      expect(stdout.includes(EMAIL), format).toBe(format === 'json' && spread);
       expect(stdout).not.toContain('\u001b');
       expect(analysis.report(format, { language })).toBe(stdout);
       await page.getByRole('radio', { name: labels.formats[format] }).check();

@@ -1,7 +1,7 @@
 //! One CSV row per diagnostic, and per file that was not checked.
 
 use super::messages::{DiagnosticText, describe_error, id, threshold};
-use crate::{CsvWriter, Language};
+use crate::{CsvWriter, Options};
 use settings::Analysis;
 use std::io::{self, Write};
 
@@ -9,24 +9,23 @@ use std::io::{self, Write};
 const COLUMNS: [&str; 11] =
     ["queue", "harm", "code", "what", "from", "line", "new", "fix_file", "severity", "file", "finding_line"];
 
-pub(super) fn write(analysis: &Analysis, language: Language, output: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Write) -> io::Result<()> {
+    let language = options.language;
     let mut writer = CsvWriter::new(output);
     writer.row(COLUMNS)?;
     for (queue, diagnostic) in analysis.diagnostics() {
         let fix = diagnostic.fix.as_ref();
         // A row cannot hold a fix that spans files.
         let change = fix.filter(|it| it.changes.len() == 1).map(|it| &it.changes[0]);
+        let new = change.map(|it| it.after.replace("\r\n", "\n")).or_else(|| fix?.command.clone());
         writer.row([
-            queue.name.clone(),
+            options.redacted(&queue.name).into_owned(),
             id(diagnostic.rule.harm),
             diagnostic.rule.id.to_owned(),
             DiagnosticText::new(diagnostic, language).statement(),
             threshold(diagnostic.measure, language),
             change.map(|it| it.line.to_string()).unwrap_or_default(),
-            change
-                .map(|it| it.after.replace("\r\n", "\n"))
-                .or_else(|| fix?.command.clone())
-                .unwrap_or_default(),
+            options.redacted(&new.unwrap_or_default()).into_owned(),
             change.map(|it| it.file.clone()).unwrap_or_default(),
             id(diagnostic.severity),
             diagnostic.location.file.clone(),

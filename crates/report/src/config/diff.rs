@@ -1,7 +1,7 @@
 //! Shows a fix as the lines that it removes and adds.
 
 use super::messages::file_name;
-use crate::{Options, printable, redact};
+use crate::{Options, printable};
 use settings::{FileChange, Fix};
 
 /// Longer lines are minified files, and are truncated.
@@ -19,8 +19,7 @@ pub(super) fn source_text(line: &str, options: Options) -> String {
     if line.len() > MAX_LINE_BYTES {
         return options.display(&line);
     }
-    printable(&if options.redact { redact(&line, options.language) } else { line.as_str().into() })
-        .into_owned()
+    printable(&options.redacted(&line)).into_owned()
 }
 
 /// The edits say which lines differ, so the unchanged ones between them are left out.

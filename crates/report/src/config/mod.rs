@@ -35,10 +35,10 @@ pub fn write(
 ) -> io::Result<()> {
     match format {
         Format::Text => write_text(analysis, Detail::default(), *options, output),
-        Format::Json => json::write(analysis, options.language, output),
-        Format::Csv => csv::write(analysis, options.language, output),
+        Format::Json => json::write(analysis, *options, output),
+        Format::Csv => csv::write(analysis, *options, output),
         Format::Markdown => markdown::write(analysis, *options, output),
         Format::Github => github::write(analysis, *options, output),
-        Format::Sarif => sarif::write(analysis, options.language, output),
+        Format::Sarif => sarif::write(analysis, *options, output),
     }
 }

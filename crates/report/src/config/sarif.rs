@@ -7,15 +7,16 @@ use settings::{Analysis, Applicability, Diagnostic, Error, FileChange, Location,
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-pub(super) fn write(analysis: &Analysis, language: Language, output: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Write) -> io::Result<()> {
+    let language = options.language;
     let rules: BTreeMap<_, _> = analysis.diagnostics().map(|(_, it)| (it.rule.id, it)).collect();
     let rules: Value = rules.values().map(|it| descriptor(it.rule, it.documentation, language)).collect();
     let run = json!({
         "tool": { "driver": { "name": "DLQ Lab settings", "version": env!("CARGO_PKG_VERSION"), "rules": rules } },
-        "invocations": [{ "executionSuccessful": analysis.is_complete(), "toolExecutionNotifications": notifications(analysis, language) }],
+        "invocations": [{ "executionSuccessful": analysis.is_complete(), "toolExecutionNotifications": notifications(analysis, options) }],
         "columnKind": "unicodeCodePoints",
     });
-    sarif::write(&run, || analysis.diagnostics().map(|(queue, it)| result(queue, it, language)), output)
+    sarif::write(&run, || analysis.diagnostics().map(|(queue, it)| result(queue, it, options)), output)
 }
 
 fn descriptor(rule: &Rule, documentation: Option<&str>, language: Language) -> Value {
@@ -32,17 +33,17 @@ fn descriptor(rule: &Rule, documentation: Option<&str>, language: Language) -> V
     descriptor
 }
 
-fn result(queue: &QueueReport, diagnostic: &Diagnostic, language: Language) -> Value {
-    let (text, location) = (DiagnosticText::with_flags(diagnostic, language), &diagnostic.location);
-    let name = sarif::escape(&queue.name);
+fn result(queue: &QueueReport, diagnostic: &Diagnostic, options: Options) -> Value {
+    let (text, location) = (DiagnosticText::with_flags(diagnostic, options.language), &diagnostic.location);
+    let name = options.redacted(&queue.name);
     let mut result = json!({
         "ruleId": diagnostic.rule,
         "level": diagnostic.severity,
         "partialFingerprints": { "dlqLab/v1": diagnostic.fingerprint },
-        "message": { "text": format!("{name}: {} {}", text.statement(), text.help) },
+        "message": { "text": format!("{}: {} {}", sarif::escape(&name), text.statement(), text.help) },
         "locations": [{
             "physicalLocation": { "artifactLocation": artifact(&location.file), "region": region(location) },
-            "logicalLocations": [{ "name": queue.name, "kind": "resource" }],
+            "logicalLocations": [{ "name": name, "kind": "resource" }],
         }],
     });
     // Viewers apply a fix with one click.
@@ -61,14 +62,14 @@ fn change(change: &FileChange) -> Value {
 }
 
 /// What was not checked or could not be decided.
-fn notifications(analysis: &Analysis, language: Language) -> Value {
+fn notifications(analysis: &Analysis, options: Options) -> Value {
+    let language = options.language;
     let problem = |level, it: &Error| notification(level, &describe_error(it, language), &it.file, it.line);
     let errors =
         analysis.errors.iter().map(|it| problem(if it.kind.is_unrelated() { "note" } else { "error" }, it));
     let warnings = analysis.warnings.iter().map(|it| problem("warning", it));
-    let undecidable =
-        messages::undecidable(analysis, Options { language, ..Options::default() }, str::to_owned)
-            .map(|(queue, text)| notification("note", &text, &queue.location.file, queue.location.line));
+    let undecidable = messages::undecidable(analysis, options, str::to_owned)
+        .map(|(queue, text)| notification("note", &text, &queue.location.file, queue.location.line));
     errors.chain(warnings).chain(undecidable).collect()
 }
 

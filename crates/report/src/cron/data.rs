@@ -1,10 +1,12 @@
-//! The reports for programs: JSON and CSV. Neither is redacted.
+//! The reports for programs: JSON and CSV.
 
-use super::summary::{first_day, instant};
+use super::summary::{Summary, first_day, instant};
 use super::{MESSAGES, description, diagnostic};
-use crate::{CsvWriter, Language};
-use crontab::{Analysis, ClockChange, Diagnostic, Error, Job, Pair, Spread, System, WeekView};
+use crate::{CsvWriter, Options};
+use crontab::{ClockChange, Diagnostic, Error, Job, Pair, Spread, System, WeekView};
 use serde::Serialize;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 const JSON_VERSION: u32 = 1;
@@ -17,10 +19,10 @@ struct Report<'a> {
     files: Vec<FileReport<'a>>,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     unread_files: &'a [String],
-    jobs: Vec<JobReport<'a>>,
+    jobs: Vec<JobReport>,
     unmet_dependencies: &'a [Pair],
     clock_change: Option<&'a ClockChange>,
-    option_errors: &'a [Error],
+    option_errors: Vec<Value>,
     week: &'a WeekView,
     spread: Option<&'a Spread>,
 }
@@ -29,35 +31,32 @@ struct Report<'a> {
 struct FileReport<'a> {
     name: &'a str,
     system: System,
-    diagnostics: Vec<DiagnosticReport<'a>>,
-    /// The text after the proposed moves, if it is UTF-8.
+    diagnostics: Vec<DiagnosticReport>,
+    /// The text after the proposed moves, if it is UTF-8. It is there to be installed, so it is never redacted.
     rewritten: Option<&'a str>,
 }
 
 #[derive(Serialize)]
-struct DiagnosticReport<'a> {
+struct DiagnosticReport {
     #[serde(flatten)]
-    diagnostic: &'a Diagnostic,
+    diagnostic: Diagnostic,
     message: String,
 }
 
 #[derive(Serialize)]
-struct JobReport<'a> {
+struct JobReport {
     #[serde(flatten)]
-    job: &'a Job,
+    job: Job,
     description: String,
 }
 
-pub(super) fn write_json(analysis: &Analysis, language: Language, output: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write_json(summary: &Summary, output: &mut dyn Write) -> io::Result<()> {
+    let (analysis, options) = (summary.analysis, summary.options);
     let proposal = analysis.proposal.as_ref();
     let files = analysis.files.iter().enumerate().map(|(index, file)| FileReport {
         name: &file.name,
         system: file.system,
-        diagnostics: file
-            .diagnostics
-            .iter()
-            .map(|it| DiagnosticReport { diagnostic: it, message: diagnostic(it, language) })
-            .collect(),
+        diagnostics: file.diagnostics.iter().map(|it| diagnostic_report(it, options)).collect(),
         rewritten: proposal.and_then(|proposal| str::from_utf8(proposal.files.get(index)?).ok()),
     });
     let report = Report {
@@ -66,22 +65,48 @@ pub(super) fn write_json(analysis: &Analysis, language: Language, output: &mut d
         zone: (!analysis.zone.is_empty()).then_some(&analysis.zone),
         files: files.collect(),
         unread_files: &analysis.unread_files,
-        jobs: analysis
-            .jobs
-            .iter()
-            .map(|job| JobReport { job, description: description(job, language) })
-            .collect(),
+        jobs: job_reports(summary),
         unmet_dependencies: &analysis.unmet_dependencies,
         clock_change: analysis.clock_change.as_ref(),
-        option_errors: &analysis.option_errors,
+        option_errors: analysis.option_errors.iter().map(|it| option_error(it, options)).collect(),
         week: &analysis.week,
         spread: proposal.map(|proposal| &proposal.spread),
     };
     crate::write_json(&report, true, output)
 }
 
+fn diagnostic_report(exact: &Diagnostic, options: Options) -> DiagnosticReport {
+    let mut shown = exact.clone();
+    for value in shown.arguments.values_mut() {
+        *value = options.redacted(value).into_owned();
+    }
+    DiagnosticReport { message: diagnostic(&shown, options.language), diagnostic: shown }
+}
+
+fn job_reports(summary: &Summary) -> Vec<JobReport> {
+    let mut seen = BTreeMap::new();
+    let report = |exact: &Job| {
+        let mut job = exact.clone();
+        job.command = summary.command(exact);
+        job.user = exact.user.as_ref().map(|it| summary.options.redacted(it).into_owned());
+        // Commands that differ only in a secret are counted together, so that IDs stay unique.
+        let occurrence = seen.entry(job.command.clone()).and_modify(|count| *count += 1).or_insert(1_u32);
+        job.id = format!("{occurrence} {}", job.command);
+        JobReport { description: description(exact, summary.options.language), job }
+    };
+    summary.analysis.jobs.iter().map(report).collect()
+}
+
+/// An error's value can be a job's command.
+fn option_error(error: &Error, options: Options) -> Value {
+    let mut shown = json!(error);
+    shown["value"] = json!(error.value().map(|it| options.redacted(it)));
+    shown
+}
+
 /// One row per job.
-pub(super) fn write_csv(analysis: &Analysis, language: Language, output: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write_csv(summary: &Summary, output: &mut dyn Write) -> io::Result<()> {
+    let (analysis, language) = (summary.analysis, summary.options.language);
     let mut csv = CsvWriter::new(output);
     csv.row([
         "line",
@@ -110,7 +135,7 @@ pub(super) fn write_csv(analysis: &Analysis, language: Language, output: &mut dy
             job.line.to_string().as_str(),
             &job.schedule,
             &starts,
-            &job.command,
+            &summary.command(job),
             &file.name,
             file.system.id(),
             &description(job, language),

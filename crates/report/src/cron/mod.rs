@@ -35,8 +35,8 @@ pub fn write(
     let summary = Summary::new(analysis, *options);
     match format {
         Format::Text => text::write(&summary, output),
-        Format::Json => data::write_json(analysis, options.language, output),
-        Format::Csv => data::write_csv(analysis, options.language, output),
+        Format::Json => data::write_json(&summary, output),
+        Format::Csv => data::write_csv(&summary, output),
         Format::Markdown => note::write(&summary, output),
         Format::Sarif => sarif::write(&summary, output),
         Format::Github => Err(io::ErrorKind::Unsupported.into()),

@@ -50,7 +50,7 @@ pub(super) fn write(summary: &Summary, output: &mut dyn Write) -> io::Result<()>
                 location(job.file, job.line),
                 value(&job.schedule),
                 starts,
-                value(&job.command),
+                value(&summary.command(job)),
                 text(&sentences.join(" ")),
                 summary.next_runs(job),
             ]);
@@ -65,7 +65,7 @@ pub(super) fn write(summary: &Summary, output: &mut dyn Write) -> io::Result<()>
             if statement.jobs.is_empty() { "" } else { "\n" }
         )?;
         for (job, detail) in &statement.jobs {
-            let parts = [value(&job.command), value(&job.schedule), text(detail)];
+            let parts = [value(&summary.command(job)), value(&job.schedule), text(detail)];
             writeln!(output, "- {}: {}", location(job.file, job.line), parts.join(" ").trim())?;
         }
     }

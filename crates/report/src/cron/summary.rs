@@ -139,6 +139,14 @@ impl<'a> Summary<'a> {
         runs.collect::<Vec<_>>().join(", ")
     }
 
+    /// A job's command, redacted. If a line lacks its user, the user column has the program, which decides what is a password.
+    pub(super) fn command(&self, job: &Job) -> String {
+        let user = job.user.as_ref().map(|it| format!("{it} ")).unwrap_or_default();
+        let line = format!("{user}{}", job.command);
+        let line = self.options.redacted(&line);
+        line.strip_prefix(&*self.options.redacted(&user)).unwrap_or(&line).to_owned()
+    }
+
     /// A diagnostic's sentence, with the user's values redacted.
     pub(super) fn diagnostic(&self, exact: &Diagnostic) -> String {
         let mut shown = exact.clone();
@@ -163,7 +171,8 @@ impl<'a> Summary<'a> {
     pub(super) fn statements(&self) -> Vec<Statement<'a>> {
         let analysis = self.analysis;
         let skipped_options = analysis.option_errors.iter().map(|it| error(it, self.options.language));
-        let mut statements: Vec<_> = skipped_options.map(Statement::new).collect();
+        let mut statements: Vec<_> =
+            skipped_options.map(|it| Statement::new(self.options.redacted(&it).into_owned())).collect();
         if !analysis.jobs.is_empty() {
             statements.push(self.peak());
             if analysis.jobs.len() > 1 && analysis.jobs.iter().any(|job| job.minutes == 1) {

@@ -39,8 +39,11 @@ pub fn write_changes(analysis: &Analysis, options: &Options, output: &mut dyn Wr
 fn write_job(summary: &Summary, job: &Job, output: &mut dyn Write) -> io::Result<()> {
     let options = summary.options;
     let line = summary.message("line", &[("line", &job.line)]);
-    let title =
-        [line, options.paint(Color::Cyan, &options.display(&job.schedule)), options.display(&job.command)];
+    let title = [
+        line,
+        options.paint(Color::Cyan, &options.display(&job.schedule)),
+        options.display(&summary.command(job)),
+    ];
     writeln!(output, "\n  {}\n    {}", title.join("  ").trim_end(), description(job, options.language))?;
     if let Some(user) = &job.user {
         writeln!(output, "    {}", summary.message("runs_as", &[("user", &options.display(user))]))?;
@@ -86,7 +89,7 @@ fn write_statements(summary: &Summary, statements: &[Statement], output: &mut dy
                 summary.options.display(&job.schedule),
             ];
             row.extend(has_details.then(|| detail.clone()));
-            row.push(summary.options.display(&job.command));
+            row.push(summary.options.display(&summary.command(job)));
             table.row(row);
         }
         write!(output, "\n{}\n{table}", statement.text)?;

@@ -1,5 +1,5 @@
 // Copies or downloads the report that the CLI would print.
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { checkbox } from '../../ui/controls.ts';
 import { download } from '../../ui/download.ts';
 import { segments } from '../../ui/shell/segments.ts';
@@ -7,10 +7,10 @@ import type { CopyButton } from './proposal-panel.ts';
 import type { CrontabText } from './words.en.ts';
 
 const FILES = {
-  markdown: { name: 'cron-report.md', type: 'text/markdown', isRedacted: true },
-  text: { name: 'cron-report.txt', type: 'text/plain', isRedacted: true },
-  json: { name: 'cron-report.json', type: 'application/json', isRedacted: false },
-  csv: { name: 'cron-report.csv', type: 'text/csv', isRedacted: false },
+  markdown: { name: 'cron-report.md', type: 'text/markdown' },
+  text: { name: 'cron-report.txt', type: 'text/plain' },
+  json: { name: 'cron-report.json', type: 'application/json' },
+  csv: { name: 'cron-report.csv', type: 'text/csv' },
 };
 
 export interface ReportSettings {
@@ -29,7 +29,7 @@ export function reportPanel(
   { change, write, copyButton }: Actions,
   { report: words }: CrontabText,
 ): TemplateResult {
-  const { name, type, isRedacted } = FILES[settings.format];
+  const { name, type } = FILES[settings.format];
   const formats = (Object.keys(FILES) as ReportSettings['format'][]).map((format) => ({
     label: words.formats[format],
     isOn: format === settings.format,
@@ -47,6 +47,7 @@ export function reportPanel(
       <button @click=${save}>${words.download}</button>
       ${copyButton('report', words.copy, write)}
     </div>
-    ${isRedacted ? checkbox(words.redact, settings.redact, (redact) => change({ ...settings, redact })) : html`<p class="note">${words.exact}</p>`}
+    ${checkbox(words.redact, settings.redact, (redact) => change({ ...settings, redact }))}
+    ${settings.format === 'json' ? html`<p class="note">${words.exact}</p>` : nothing}
   </section>`;
 }

@@ -13,14 +13,16 @@ export function status(view: View, preview: Preview | undefined, obstacle: Obsta
   const orphan = analysis.jobs.find((job) => hasMissingDependency(analysis, job));
   if (orphan) rejected.push(words.jobs.missingDependency(jobName(analysis, orphan.key)));
   const minutesOver = preview?.held.above ?? (analysis.proposal ?? analysis).week.above;
+  const isIncomplete = analysis.files.some(({ diagnostics }) => diagnostics.some(({ code }) => code === 'other_weeks'));
   const sentences = [
     obstacle && words.obstacles[obstacle],
     errors > 0 && words.summary.errors(format.count(errors)),
     ...rejected,
     ...result(view, preview, minutesOver),
+    isIncomplete && words.status.otherWeeks,
   ];
   const isBad = errors > 0 || rejected.length > 0 || minutesOver > 0;
-  const tone = isBad ? 'held' : hasChart(analysis) ? 'good' : '';
+  const tone = isBad ? 'held' : hasChart(analysis) && !isIncomplete ? 'good' : '';
   return { code: '', words: sentences.filter(Boolean).join(' '), tone };
 }
 

@@ -114,6 +114,7 @@ fn job_setting(flag: &str, pair: &str) -> Option<JobOptions> {
 
 fn convert(error: &crontab::Error, inputs: &[Input<'_>], context: &Context<'_>) -> Error {
     let sentence = report::cron::error(error, context.options.language);
+    let sentence = context.options.redacted(&sentence).into_owned();
     let converted = match error.refusal() {
         Refusal::UnknownZone => Error::new("no_such_zone", sentence).explained_by("refused"),
         Refusal::InvalidDate => Error::new("not_a_day", sentence).explained_by("refused"),
