@@ -92,15 +92,15 @@ class SqsQueues:
         suffix, attributes = (".fifo", {"FifoQueue": "true"}) if is_fifo else ("", {})
         name = uuid.uuid4().hex
         self.dlq: str = self.client.create_queue(QueueName=f"{name}-dlq{suffix}", Attributes=attributes)["QueueUrl"]
-        self.source: str = self.client.create_queue(QueueName=name + suffix, Attributes=attributes)["QueueUrl"]
+        self.source = self.add_source(name + suffix)
         self.source_id = self.attribute(self.source, "QueueArn")
 
-    def add_source(self) -> str:
+    def add_source(self, name: str | None = None) -> str:
         """Creates a queue that moves a message to the DLQ after one receive."""
         policy = json.dumps({"deadLetterTargetArn": self.attribute(self.dlq, "QueueArn"), "maxReceiveCount": 1})
         suffix, attributes = (".fifo", {"FifoQueue": "true"}) if self.dlq.endswith(".fifo") else ("", {})
         created = self.client.create_queue(
-            QueueName=uuid.uuid4().hex + suffix, Attributes=attributes | {"RedrivePolicy": policy}
+            QueueName=name or uuid.uuid4().hex + suffix, Attributes=attributes | {"RedrivePolicy": policy}
         )
         return str(created["QueueUrl"])
 
@@ -156,7 +156,7 @@ class SqsQueues:
         return messages
 
     def reject(self, queue: str) -> None:
-        """Has every message of a queue from `add_source` fail."""
+        """Has every message of a source queue fail."""
         while self.depth(queue):
             self.client.receive_message(QueueUrl=queue, MaxNumberOfMessages=10)
             self.client.tag_queue(QueueUrl=queue, Tags={"visibility": "ended"})
@@ -165,7 +165,7 @@ class SqsQueues:
         self.client.delete_queue(QueueUrl=self.source)
 
     def create_source(self) -> None:
-        self.client.create_queue(QueueName=self.source.rpartition("/")[2])
+        self.add_source(self.source.rpartition("/")[2])
 
 
 class RabbitQueues:

@@ -22,11 +22,15 @@ class Proxy(socketserver.ThreadingTCPServer):
         self.port = self.server_address[1]
         self.requests = 0
         self.paused = threading.Event()
-        self.replies: SimpleQueue[bytes | None] = SimpleQueue()
+        self.replies: SimpleQueue[bytes | tuple[bytes, int] | None] = SimpleQueue()
         threading.Thread(target=self.serve_forever, args=[0.005], daemon=True).start()
 
     def resume(self) -> None:
         self.replies.put(None)
+
+    def interject(self, reply: bytes, dropped: int = 0) -> None:
+        """Sends the client a reply, and resumes without the first `dropped` bytes of the paused data."""
+        self.replies.put((reply, dropped))
 
     def disconnect(self, reply: bytes = b"") -> None:
         """Discards the paused data, and closes that connection after an optional reply."""
@@ -56,7 +60,10 @@ class Proxy(socketserver.ThreadingTCPServer):
             if sender is pause_at:
                 pause_at = None
                 self.paused.set()
-                if (reply := self.replies.get()) is not None:
+                if isinstance(reply := self.replies.get(), tuple):
+                    client.sendall(reply[0])
+                    data = data[reply[1] :]
+                elif reply is not None:
                     client.sendall(reply)
                     # Closing with unread data would reset the connection and lose the reply.
                     while reply and client.recv(1 << 16):

@@ -5,6 +5,7 @@ import json
 import pytest
 from envelopes import new_id
 from publishes import ONE_OPERATION, THIS_SET, fail_orders, processed_orders, publish, stamped
+from test_celery_retries import WORKERS
 from test_guided import fail
 from test_guided_accounts import run
 
@@ -35,9 +36,9 @@ def test_the_question_about_one_operation(shell, sqs, label, sent):
 @pytest.mark.parametrize(("label", "sent"), [("y send them", 1), ("n hold them", 0), ("? I don't know (hold them)", 0)])
 def test_the_question_about_a_task_whose_arguments_an_earlier_run_sent(shell, rabbitmq, label, sent):
     fail(rabbitmq, [celery_task()])
-    assert (run(shell, rabbitmq)[0], len(rabbitmq.drain(rabbitmq.source))) == (0, 1)
+    assert (run(shell, rabbitmq, {WORKERS: "y"})[0], len(rabbitmq.drain(rabbitmq.source))) == (0, 1)
     fail(rabbitmq, [celery_task()])
-    _, output = run(shell, rabbitmq, {DIFFERENT: label[0]})
+    _, output = run(shell, rabbitmq, {DIFFERENT: label[0], WORKERS: "y"})
     assert (label in choices(output, DIFFERENT), rabbitmq.depth(rabbitmq.source)) == (True, sent), output
 
 

@@ -25,11 +25,6 @@ def fail(queues, messages):
     """Has the broker dead-letter the messages from `queues.source`."""
     if queues.broker == "rabbitmq":
         return queues.seed(messages)
-    if (
-        "RedrivePolicy"
-        not in queues.client.get_queue_attributes(QueueUrl=queues.source, AttributeNames=["All"])["Attributes"]
-    ):
-        queues.source = queues.add_source()
     dlq, queues.dlq = queues.dlq, queues.source
     queues.seed(messages)
     queues.dlq = dlq
@@ -55,7 +50,7 @@ def test_fifty_messages_take_one_command_and_seven_prompts(shell, queues):
     output = terminal.finish(0)
     assert (terminal.prompts, "The DLQ is empty." in output) == (7, True)
     assert in_order(queues.drain(queues.source)) == names(50)
-    files = [path for path in folder_of(shell).rglob("*") if path.is_file()]
+    files = [path for path in folder_of(shell).rglob("*") if path.is_file() and path.name != ".gitignore"]
     assert len(files) == 8
     assert all("guest:guest" not in text for text in (output, *(it.read_text() for it in (*files, shell.ledger))))
     note = (folder_of(shell) / "incident.md").read_text()

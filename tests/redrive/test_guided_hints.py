@@ -3,6 +3,7 @@
 import json
 
 import pytest
+from test_celery_retries import WORKERS
 from test_guided import fail
 from test_guided_groups import EFFECT, FACTS, body, publish
 
@@ -60,7 +61,7 @@ def test_the_hint_lists_the_fields_whose_values_are_in_the_evidence_file(shell, 
 
     terminal = Terminal(shell, rabbitmq, "--join", "report.csv", *flags)
     answers = {FACTS: ["1", "y"], FIELD: path, EFFECT: lambda screen: "n" if "=declined" in screen else "?"}
-    assert terminal.converse(answers) == 1
+    assert terminal.converse(answers | {WORKERS: "y"}) == 1
     assert terminal.output.count(f"whose values it has: {path} y to confirm") == 1, terminal.output
     assert f"Found: {path}" in terminal.output
     assert [json.loads(it.body)[1]["number"] for it in rabbitmq.drain(rabbitmq.source)] == [1, 3, 5], terminal.output

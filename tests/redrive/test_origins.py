@@ -40,7 +40,7 @@ def test_a_failure_header_outranks_the_inherited_headers_of_a_redrive(shell, rab
     ship, (inherited, _) = rabbitmq.declare("ship"), redriven_headers(shell, rabbitmq)
     rabbitmq.publish(rabbitmq.dlq, "ship", inherited | failure_headers(framework, ship))
     shell.triage(rabbitmq, redrives=1, budget=2, **TIMESTAMP)
-    shell.run(rabbitmq, *EXECUTE)
+    shell.run(rabbitmq, *EXECUTE, "--accept-no-dlq", ship)
     assert [(operations([it]), it.extra["routing_key"]) for it in rabbitmq.drain(ship)] == [(["ship"], ship)]
 
 
@@ -62,7 +62,7 @@ def test_clues_that_disagree_hold_the_message_and_suggest_a_queue(shell, rabbitm
     output = shell.run(rabbitmq, *EXECUTE, status=2)
     assert ("Their headers disagree" in output, f"Queue {ship}. Consumers: 0." in output) == (True, True)
     assert "other_source: " in shell.run(rabbitmq, *EXECUTE, "--to", other, status=1)
-    shell.run(rabbitmq, *EXECUTE, "--to", ship)
+    shell.run(rabbitmq, *EXECUTE, "--to", ship, "--accept-no-dlq", ship)
     assert (rabbitmq.depth(ship), rabbitmq.depth(rabbitmq.source)) == (1, 0)
 
 
@@ -83,7 +83,9 @@ def test_a_delay_queue_is_not_taken_for_the_source(shell, rabbitmq, flag):
     delay = park_after_a_delay(rabbitmq, work, is_rejected=False)
     shell.triage(rabbitmq)
     assert f"--reroute {delay} {work}" in shell.run(rabbitmq, *DRY_RUN, status=2)
-    output = shell.run(rabbitmq, *EXECUTE, flag, *([delay] if flag == "--reroute" else []), work)
+    output = shell.run(
+        rabbitmq, *EXECUTE, flag, *([delay] if flag == "--reroute" else []), work, "--accept-no-dlq", work
+    )
     assert output.index(f"Queue {work}. Consumers: 0.") < output.index("sent: ")
     assert [it.extra["routing_key"] for it in rabbitmq.drain(work)] == [work]
 
@@ -119,7 +121,9 @@ def test_one_answer_covers_the_keys_that_an_exchange_routes_to_that_queue(shell,
     shell.triage(rabbitmq)
     for command in (DRY_RUN, EXECUTE):
         assert "mixed_origins: " in shell.run(rabbitmq, *command, "--to", rabbitmq.source, status=2)
-    shell.run(rabbitmq, *EXECUTE, "--to", rabbitmq.source, "--reroute", "amq.topic/mail.1", mail)
+    shell.run(
+        rabbitmq, *EXECUTE, "--to", rabbitmq.source, "--reroute", "amq.topic/mail.1", mail, "--accept-no-dlq", mail
+    )
     arrived = [[it.extra["routing_key"] for it in rabbitmq.drain(queue)] for queue in (rabbitmq.source, mail)]
     assert arrived == [["order.1", "order.2"], ["mail.1"]]
 

@@ -104,7 +104,9 @@ def test_a_message_is_not_sent_where_it_would_expire_unread(shell, rabbitmq, rou
     for command in (("run", "plan"), EXECUTE):
         assert "no_consumer: " in shell.run(rabbitmq, *command, status=1)
     rabbitmq.channel.basic_consume(work, lambda *_: None)
-    assert "Sent: 1." in shell.run(rabbitmq, *EXECUTE)
+    for command in (("run", "plan"), EXECUTE):
+        assert "no_dlq: " in shell.run(rabbitmq, *command, status=1)
+    assert "Sent: 1." in shell.run(rabbitmq, *EXECUTE, "--accept-no-dlq", work)
 
 
 def test_a_blocked_send_cannot_be_resolved_as_not_sent_while_it_can_arrive(shell, rabbitmq, rabbitmq_node):
@@ -201,7 +203,7 @@ def test_one_to_is_refused_for_mixed_origins(shell, rabbitmq):
     output = shell.run(rabbitmq, *EXECUTE, "--to", rabbitmq.source, status=2)
     assert "several origins: orders/email, orders/invoice" in output
     assert rabbitmq.depth(rabbitmq.source) == 0
-    shell.run(rabbitmq, *EXECUTE, "--to", rabbitmq.source, "--reroute", "orders/email", other)
+    shell.run(rabbitmq, *EXECUTE, "--to", rabbitmq.source, "--reroute", "orders/email", other, "--accept-no-dlq", other)
     arrived = [rabbitmq.drain(it) for it in (rabbitmq.source, other)]
     assert [(operations(it), it[0].extra["routing_key"]) for it in arrived] == [(["a"], "invoice"), (["b"], "email")]
 

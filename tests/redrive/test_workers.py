@@ -31,17 +31,18 @@ def fail_tasks(shell, rabbitmq, framework, topic, user="guest"):
 @pytest.mark.parametrize(("framework", "topic"), [("celery", None), ("celery", "amq.topic"), ("dramatiq", None)])
 def test_a_redriven_task_finishes_after_a_retry(shell, rabbitmq, framework, topic):
     service = fail_tasks(shell, rabbitmq, framework, topic)
-    shell.run(rabbitmq, *EXECUTE)
+    shell.run(rabbitmq, *EXECUTE, *(["--workers-can-write", rabbitmq.source] if topic else []))
     with service.running(shell.folder):
         wait_until(lambda: sorted(service.processed()) == NAMES)
 
 
-def test_a_worker_that_may_not_write_to_the_exchange_fails_as_the_script_warns(shell, rabbitmq):
+def test_a_worker_that_may_not_write_to_the_exchange_gets_a_task_only_after_a_false_statement(shell, rabbitmq):
     rabbitmq.api("users/worker", {"password": "worker", "tags": ""})
     rabbitmq.api("permissions/%2F/worker", {"configure": ".*", "write": r"^(?!dlq-lab\.)", "read": ".*"})
     service = fail_tasks(shell, rabbitmq, "celery", "amq.topic", user="worker")
-    assert "needs write permission" in shell.run(rabbitmq, "run", "plan")
-    shell.run(rabbitmq, *EXECUTE)
+    assert "worker_permission: " in shell.run(rabbitmq, *EXECUTE, status=1)
+    assert rabbitmq.depth(rabbitmq.source) == 0
+    shell.run(rabbitmq, *EXECUTE, "--workers-can-write", rabbitmq.source)
     with service.running(shell.folder) as worker:
         wait_until(lambda: "ACCESS_REFUSED" in Path(worker.log).read_text())
     assert service.processed() == []

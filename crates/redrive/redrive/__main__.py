@@ -64,8 +64,10 @@ def remove_unused_folder() -> None:
     """Removes the folder that `dlq-lab redrive` made for this script, if nothing else is in it."""
     script = Path(sys.argv[0])
     with suppress(OSError):
-        if list(script.parent.iterdir()) == [script]:
-            script.unlink()
+        files = set(script.parent.iterdir())
+        if files - {script.with_name(".gitignore")} == {script}:
+            for file in files:
+                file.unlink()
             script.parent.rmdir()
 
 

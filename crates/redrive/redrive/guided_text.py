@@ -34,6 +34,16 @@ GUIDED_TEXT: dict[str, tuple[str, str]] = {
         "It came from {queue}. To send it elsewhere on purpose, pass --reroute ORIGIN QUEUE.",
         "ข้อความนี้มาจาก {queue} หากตั้งใจส่งไปคิวอื่น ให้ใส่ --reroute ORIGIN QUEUE",
     ),
+    "no_dlq": (
+        "{queue} has no DLQ, so a second failure can be lost. Give it a DLQ, or run the command again to accept that.",
+        "คิว {queue} ไม่มี DLQ ข้อความที่ล้มเหลวซ้ำจึงอาจสูญหาย ให้ตั้ง DLQ หรือรันคำสั่งอีกครั้งเพื่อยอมรับความเสี่ยง",
+    ),
+    "worker_permission": (
+        "A Celery task's retry can be lost. Give the workers of {queue} write permission on ^dlq-lab\\.redrive\\. and "
+        "run the command again.",
+        "การ retry ของ Celery อาจสูญหาย ให้กำหนดสิทธิ์ write บน ^dlq-lab\\.redrive\\. แก่ worker ของคิว {queue} "
+        "แล้วรันคำสั่งอีกครั้ง",
+    ),
     "same_queue": ("{queue} is both the DLQ and the destination.", "คิว {queue} เป็นทั้ง DLQ และปลายทาง"),
     "wrong_region": (
         "Expected {queue} but found {found}. Check the queue and --region.",

@@ -24,6 +24,8 @@ class Origin:
     # How it reached its source queue. The key is None if it was not recorded.
     exchange: str | bytes = ""
     routing_key: str | bytes | None = None
+    # The result of `framework_of`.
+    framework: str | None = None
 
     @property
     def queue(self) -> str | None:
@@ -46,6 +48,7 @@ class Origin:
             suggestion=optional(record, "suggestion"),
             exchange=required(record, "exchange", str),
             routing_key=optional(record, "routing_key"),
+            framework=optional(record, "framework"),
         )
 
 

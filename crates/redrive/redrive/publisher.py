@@ -128,12 +128,16 @@ class Publisher:
 
         return self.management.describe(name, is_fresh, STATISTICS)
 
-    def publish(self, queue: str, key: str | bytes, body: bytes, properties: Properties) -> None:
+    def publish(
+        self, queue: str, key: str | bytes, body: bytes, properties: Properties, may_use_exchange: bool
+    ) -> None:
         """Without permission for the queue's exchange, the key becomes the queue's name."""
         from pika.exceptions import AMQPError, ChannelClosedByBroker, UnroutableError
 
         try:
             exchange = None if key == queue and self.may_use_default else self.exchange(queue)
+            if exchange and not may_use_exchange:
+                raise RefusalError("default_exchange_needed")
             wire, channel = self.wire_properties(properties.encode()), self.channel
         except RedriveError as error:
             raise NotSentError(self.console.text(error.code, **error.values)) from error
@@ -149,7 +153,7 @@ class Publisher:
             if error.reply_code == ACCESS_REFUSED and not exchange and self.may_use_default:
                 # The user may have permission only for the script's exchanges.
                 self.may_use_default = False
-                self.publish(queue, key, body, properties)
+                self.publish(queue, key, body, properties, may_use_exchange)
                 return
             if error.reply_code in {ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED}:
                 raise NotSentError(error.reply_text) from error

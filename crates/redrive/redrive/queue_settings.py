@@ -21,6 +21,13 @@ def overflow_mode(queue: Json) -> str:
     return "drop-head" if mode == "reject-publish-dlx" else mode
 
 
+def delayed_retry_type(queue: Json) -> str | None:
+    """Returns which requeued messages a quorum queue delays, if any. Its policy takes precedence over its argument."""
+    policy = dict(queue.get("effective_policy_definition") or {})
+    kind = policy.get("delayed-retry-type", queue_setting(queue, "delayed-retry-type"))
+    return str(kind) if queue.get("type") == "quorum" and kind not in (None, "disabled") else None
+
+
 def queue_limit(queue: Json, name: str) -> int | None:
     """Returns a limit, of which the lower applies."""
     values = (

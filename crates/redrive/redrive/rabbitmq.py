@@ -16,16 +16,18 @@ from urllib.parse import quote, unquote, urlsplit
 
 from .broker import TIMEOUT_SECONDS, LengthLimit, Message
 from .console import Console, RedriveError, RefusalError, listed
+from .frameworks import CELERY
 from .management import REFRESH_SECONDS, STATISTICS, TOTALS, Management
 from .origin import Origin
 from .publisher import Publisher
-from .queue_settings import delivery_limit, overflow_mode, queue_limit, queue_setting
+from .queue_settings import delayed_retry_type, delivery_limit, overflow_mode, queue_limit, queue_setting
 from .rabbitmq_message import EXCHANGE_PREFIX, RESTORED_HEADER, Delivery, deaths_in, headers_of, publishable, redriven
 from .rabbitmq_origin import Origins
 from .rabbitmq_reader import Reader
 from .records import Json, digest, rfc3339, to_json
 from .return_room import ReturnRoom
 from .routing import Router
+from .unkept import no_dlq
 
 # How often a run asks for alarms.
 ALARM_SECONDS = 1
@@ -98,6 +100,9 @@ class RabbitMq:
         limit = delivery_limit(queue, self.version)
         if limit == "unknown":
             raise RedriveError("limit_unknown", queue=self.queue, detail=f"type={queue.get('type')}")
+        # A delayed message counts as neither ready nor unacknowledged, and a read requeues every message.
+        if kind := delayed_retry_type(queue):
+            raise RedriveError("delayed_retry", queue=self.queue, kind=kind)
         if limit != "unlimited":
             if not self.version.startswith("3.") and "x-delivery-limit" not in dict(queue.get("arguments") or {}):
                 self.console.warn("lift_limit", command=self.policy_command(queue, {"delivery-limit": -1}))
@@ -218,9 +223,7 @@ class RabbitMq:
         return min(ends, default=None)
 
     def delete(self, message: Message) -> None:
-        self.channel.basic_ack(message.receipt)
-        # An acknowledgement has no reply. This round trip shows that the broker has read it.
-        self.ready()
+        self.reader.acknowledge(message.receipt)
         del self.held[message.receipt]
 
     def origin(self, message: Message) -> Origin:
@@ -277,11 +280,20 @@ class RabbitMq:
         if origin is None:
             has_route = queue_setting(self.management.queue(destination), "dead-letter-exchange") is not None
             self.publisher.check_room(destination, size, (count, total), keeps_expired=has_route)
+            self.check_has_dlq(destination, has_route)
         else:
             self.check_route(destination, origin, size, message)
         self.check_room_for_return(destination, size, is_dry_run=message is None)
+        self.reader.check_not_cancelled()
         if message is None:
             self.previewed[destination] = count + 1, total + size
+
+    def check_has_dlq(self, destination: str, has_route: bool) -> None:
+        if not has_route and destination not in self.options.accept_no_dlq:
+            raise no_dlq(destination)
+
+    def may_use_exchange(self, destination: str, origin: Origin) -> bool:
+        return origin.framework != CELERY or destination in self.options.workers_can_write
 
     def check_route(self, destination: str, origin: Origin, size: int, message: Message | None) -> None:
         sent_by = self.route(destination, origin, message)
@@ -298,8 +310,12 @@ class RabbitMq:
         # A route back to the source queue is a retry loop, which the consumer ends.
         if is_automatic and not route & {*dlqs, destination}:
             raise RefusalError("no_return_route", queue=destination, key=key, found=listed(route))
+        self.check_has_dlq(destination, bool(route))
         if key == destination:
             return
+        if not self.may_use_exchange(destination, origin):
+            flag = shlex.quote(f"--workers-can-write={destination}")
+            raise RefusalError("worker_permission", queue=destination, flag=flag)
         if message is None:
             self.publisher.check_bindings(destination)
             self.publisher.announce(destination)
@@ -312,9 +328,12 @@ class RabbitMq:
             self.console.warn("key_changes", queue=destination)
 
     def send(self, message: Message, destination: str, redrive_id: str) -> str | None:
-        route = self.route(destination, self.origin(message), message)
+        origin = self.origin(message)
+        route = self.route(destination, origin, message)
         properties = redriven(message, self.user, destination, route, redrive_id)
-        self.publisher.publish(destination, route[1], message.body, properties)
+        self.publisher.publish(
+            destination, route[1], message.body, properties, self.may_use_exchange(destination, origin)
+        )
         if self.room:
             self.room.open.append((destination, len(message.body)))
         return None
@@ -360,7 +379,7 @@ class RabbitMq:
         self.publisher.check_room(self.queue, len(message.body), held, keeps_expired=True)
         properties = publishable(message, self.user)
         properties.set(RESTORED_HEADER, token)
-        self.publisher.publish(self.queue, message.raw.routing_key, message.body, properties)
+        self.publisher.publish(self.queue, message.raw.routing_key, message.body, properties, may_use_exchange=True)
         return token
 
     def remember_restored(self, original: Message, new_id: str | None) -> None:

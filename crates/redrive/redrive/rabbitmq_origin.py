@@ -6,6 +6,7 @@ from dataclasses import replace
 from .amqp import Properties
 from .broker import Message
 from .console import RedriveError
+from .frameworks import framework_of
 from .management import Management
 from .origin import Origin, only
 from .queue_settings import queue_setting
@@ -23,7 +24,8 @@ class Origins:
     def of(self, message: Message) -> Origin:
         origin = self.source(message)
         exchange, key = self.route(message, origin.queue or origin.suggestion)
-        return replace(origin, exchange=exchange, routing_key=key)
+        framework = framework_of(message.body, headers_of(message))
+        return replace(origin, exchange=exchange, routing_key=key, framework=framework)
 
     def source(self, message: Message) -> Origin:
         headers = headers_of(message)

@@ -4,6 +4,8 @@ import time
 from collections.abc import Callable
 from typing import Any
 
+from .console import RedriveError
+
 # AMQP's largest prefetch. Without a limit, a quorum queue stops delivering at 2,000.
 PREFETCH = 65_535
 # How long to wait for a message that the queue counted. Another consumer may have taken it.
@@ -20,7 +22,7 @@ class Reader:
         self.channel, self.queue, self.ready = channel, queue, ready
         self.consumers = 0
         self.unread: list[Frames] = []
-        self.is_quorum = False
+        self.is_quorum = self.is_cancelled = False
         # The number of messages that were received, the size of their bodies, and that of the largest.
         self.count = self.size = self.largest = 0
 
@@ -35,6 +37,23 @@ class Reader:
             self.consume()
         else:
             self.get()
+        self.check_not_cancelled()
+
+    def check_not_cancelled(self) -> None:
+        """After a consumer timeout, RabbitMQ 4.3 requeues the messages and ignores their acknowledgements."""
+        if self.is_cancelled:
+            raise RedriveError("consumer_cancelled", queue=self.queue)
+
+    def acknowledge(self, delivery_tag: int) -> None:
+        """Raises if the message may still be in the queue."""
+        self.check_not_cancelled()
+        self.channel.basic_ack(delivery_tag)
+        # An acknowledgement has no reply. This round trip shows that the broker has read it.
+        self.ready()
+        if self.is_quorum:
+            # A cancellation that reached the channel during that request follows its reply.
+            self.ready()
+        self.check_not_cancelled()
 
     def sleep(self, seconds: float) -> None:
         from pika.exceptions import ChannelClosedByBroker
@@ -43,6 +62,7 @@ class Reader:
         while True:
             try:
                 self.channel.connection.sleep(max(0, deadline - time.monotonic()))  # Keeps heartbeats going.
+                self.check_not_cancelled()
                 return
             except ChannelClosedByBroker:
                 # pika raises a refusal on the publisher's channel here a second time.
@@ -77,9 +97,22 @@ class Reader:
         def on_message(_channel: object, method: Any, properties: Any, body: bytes) -> None:
             self.add((method, properties, body))
 
+        if not self.consumers:
+            self.watch_for_cancel()
         self.channel.basic_qos(prefetch_count=PREFETCH)
         # pika's public method would reject late arrivals when the channel closes, which puts them ahead of the rest.
         self.channel._basic_consume_ok_result.reset()
         # The broker returns the consumers' messages in the order of these tags.
         self.channel._impl.basic_consume(self.queue, on_message, consumer_tag=f"dlq-lab.{self.consumers:06}")
         self.consumers += 1
+
+    def watch_for_cancel(self) -> None:
+        from pika.spec import Basic
+
+        def on_cancel(_frame: object) -> None:
+            self.is_cancelled = True
+
+        # pika's own handler fails for a consumer that its public method did not start.
+        channel = self.channel._impl
+        channel.callbacks.remove(channel.channel_number, Basic.Cancel, self.channel._on_consumer_cancelled_by_broker)
+        channel.add_on_cancel_callback(on_cancel)

@@ -131,7 +131,9 @@ class Reconciliation:
                 console.say(advice, count=count)
         path = self.plan.path.with_name(FINAL_NOTE)
         try:
-            path.touch(mode=0o600)
+            # An existing file would keep its permissions.
+            path.unlink(missing_ok=True)
+            path.touch(mode=0o600, exist_ok=False)
             path.write_text(self.note(summary), encoding="utf-8")
         except OSError as error:
             scan.warn("no_note", path=path, detail=error)

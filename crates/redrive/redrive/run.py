@@ -12,6 +12,7 @@ from .broker import Message, NotSentError
 from .console import RefusalError
 from .destinations import Destinations
 from .forecast import report_forecast
+from .frameworks import SYMFONY_FAILURE
 from .history import Fate, fates, own_fates, unsettled_entries
 from .identity import Identity
 from .interrupts import deferred_interrupt
@@ -107,6 +108,8 @@ class Redrive:
         origin = self.broker.origin(message) if message else entry.origin
         destination = None
         try:
+            if origin and origin.framework == SYMFONY_FAILURE:
+                raise RefusalError("symfony_failure")
             destination = self.destinations.choose(entry, origin)
             self.identity.check(entry, destination, message)
             if message and self.identity.has_failure_id(entry, message):
@@ -255,7 +258,7 @@ class Redrive:
         elif self.outcomes.get(entry) in {"send_failed", "unconfirmed", "behind_return"}:
             # Nothing is wrong with the message, so it must not be archived.
             self.warn("blocks_group_unsent", blocker=message_id, group=group)
-        elif self.outcomes.get(entry) != "out_of_order":
+        elif self.outcomes.get(entry) not in {"out_of_order", "no_dlq"}:
             self.warn("blocks_group", blocker=message_id, group=group, number=entry.number)
             if may_be_copy(entry, self.outcomes.get(entry)):
                 self.warn("possible_copies", numbers=f"#{entry.number}")

@@ -106,6 +106,8 @@ class Scan:
         try:
             self.broker.delete(message)
         except Exception as error:
+            if isinstance(error, RedriveError):
+                self.warn(error.code, **error.values)
             raise RedriveError("delete_failed", operation=name, detail=error) from error
         self.copies[message.fingerprint] -= 1
         del self.remaining[message]

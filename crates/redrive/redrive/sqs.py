@@ -16,12 +16,14 @@ from urllib.parse import urlsplit
 from .aws_session import aws_session
 from .broker import TIMEOUT_SECONDS, LengthLimit, Message, NotSentError
 from .console import Console, RedriveError, RefusalError, listed
+from .frameworks import framework_of
 from .hidden import HiddenLog
 from .ledger import CLOCK_SKEW
 from .origin import UNNAMED_KINDS, Origin, only
 from .records import Json, digest, rfc3339, to_json
 from .sqs_origin import FAILURE_ATTRIBUTES, sqs_origin
 from .sqs_read import Batch, SqsRead
+from .unkept import no_dlq
 
 RELEASE_ATTEMPTS = 3
 
@@ -232,7 +234,8 @@ class Sqs:
         del self.handles[message.receipt]
 
     def origin(self, message: Message) -> Origin:
-        origin = sqs_origin(message.record)
+        framework = framework_of(message.body, message.record.get("MessageAttributes", {}))
+        origin = replace(sqs_origin(message.record), framework=framework)
         if origin.kind in ("topic", *UNNAMED_KINDS):
             return replace(origin, suggestion=only(self.source_queues()))
         return origin
@@ -276,9 +279,11 @@ class Sqs:
         dlq = self.dlq_of(destination)
         if dlq == self.identity or self.queue_name(dlq) in self.options.returns_to:
             return
-        # Any other message was put in the DLQ by its consumer, SNS or EventBridge, which can do so again.
         if is_automatic:
             raise RefusalError("no_redrive_policy", queue=destination)
+        name = self.queue_name(destination) or destination
+        if dlq is None and name not in (self.queue_name(it) or it for it in self.options.accept_no_dlq):
+            raise no_dlq(name)
         self.console.warn("check_redrive_policy", queue=destination)
 
     def check_settled(self, connection_name: str | None) -> None:

@@ -195,6 +195,19 @@ TEXT: dict[str, tuple[str, str]] = {
         "The AMQP URL reaches {amqp}, but --management-url reaches {management}. Point both at the same node.",
         "AMQP URL ชี้ไปที่ {amqp} แต่ --management-url ชี้ไปที่ {management} ให้ชี้ทั้งสองไปที่ node เดียวกัน",
     ),
+    "delayed_retry": (
+        "{queue} has the delayed-retry-type '{kind}', so it can hide messages and look empty. Nothing was read. Set "
+        "delayed-retry-type to disabled in the queue's policy and any operator policy. Then wait for the longest "
+        "delay, and run this again.",
+        "คิว {queue} ตั้ง delayed-retry-type เป็น '{kind}' จึงอาจซ่อนข้อความและดูเหมือนว่าง ยังไม่ได้อ่านข้อความใด ให้ตั้ง "
+        "delayed-retry-type เป็น disabled ทั้งใน policy และ operator policy ของคิว จากนั้นรอให้พ้นเวลาหน่วงที่นานที่สุด แล้วรันอีกครั้ง",
+    ),
+    "consumer_cancelled": (
+        "The broker cancelled this command's consumer of {queue}, as it does after a consumer timeout. The messages "
+        "that were not deleted go back to the DLQ. Run the same command again to resume.",
+        "broker ยกเลิก consumer ที่คำสั่งนี้ใช้อ่านคิว {queue} เช่น เมื่อเกิน consumer timeout ข้อความที่ยังไม่ถูกลบจะกลับเข้า DLQ "
+        "ให้รันคำสั่งเดิมอีกครั้งเพื่อทำต่อ",
+    ),
     "delivery_limit": (
         "{queue} has a delivery limit of {limit}, so reading could delete messages. Nothing was read. On RabbitMQ 4, "
         "set delivery-limit to -1 in the queue's policy and any operator policy; on RabbitMQ 3, remove it. If the "
@@ -423,6 +436,28 @@ TEXT: dict[str, tuple[str, str]] = {
         "NAME.",
         "หากล้มเหลวอีกครั้งใน {queue} ด้วย routing key '{key}' ข้อความจะไม่กลับมาที่ DLQ นี้ (จะไปถึง: {found}) ให้แก้ dead-letter "
         "exchange หรือ binding ของคิว หากยอมรับ DLQ อื่น ให้ระบุ --returns-to NAME",
+    ),
+    "no_dlq": (
+        "{queue} has no DLQ, so a message that fails there again can be lost. Give the queue a DLQ. If its consumer "
+        "keeps a second failure, or you accept the risk, pass {flag}",
+        "คิว {queue} ไม่มี DLQ ข้อความที่ล้มเหลวอีกครั้งจึงอาจสูญหาย ให้ตั้ง DLQ ให้คิวนี้ หาก consumer เก็บข้อความที่ล้มเหลวซ้ำไว้เอง "
+        "หรือคุณยอมรับความเสี่ยง ให้ระบุ {flag}",
+    ),
+    "symfony_failure": (
+        "It has Symfony's SentToFailureTransportStamp, so Messenger would discard it if it failed again. Retry it "
+        "with: php bin/console messenger:failed:retry",
+        "ข้อความนี้มี SentToFailureTransportStamp ของ Symfony หากล้มเหลวอีกครั้ง Messenger จะทิ้งข้อความ ให้ retry ด้วยคำสั่ง: "
+        "php bin/console messenger:failed:retry",
+    ),
+    "worker_permission": (
+        "This Celery task would reach {queue} through the redrive exchange, and its retry can be lost if a worker may "
+        "not write there. Give the workers write permission on ^dlq-lab\\.redrive\\. and pass {flag}",
+        "task ของ Celery นี้จะไปถึง {queue} ผ่าน exchange สำหรับ redrive หาก worker ไม่มีสิทธิ์ write ที่นั่น การ retry อาจสูญหาย "
+        "ให้กำหนดสิทธิ์ write บน ^dlq-lab\\.redrive\\. แก่ worker แล้วระบุ {flag}",
+    ),
+    "default_exchange_needed": (
+        "Give this user write permission on amq.default. Through another exchange, a Celery task's retry can be lost.",
+        "ให้กำหนดสิทธิ์ write บน amq.default แก่ผู้ใช้นี้ เพราะหากส่งผ่าน exchange อื่น การ retry ของ Celery อาจสูญหาย",
     ),
     "key_needed": (
         "The default exchange would replace routing key '{key}', which the route back to the DLQ depends on. Give "
@@ -780,6 +815,15 @@ TEXT: dict[str, tuple[str, str]] = {
     "help --returns-to": (
         "Accept that a message that fails again goes to this other DLQ; repeatable",
         "ยอมให้ข้อความที่ล้มเหลวอีกครั้งไปยัง DLQ อื่นนี้ ระบุซ้ำได้",
+    ),
+    "help --accept-no-dlq": (
+        "Send to this queue although it has no DLQ: its consumer keeps a second failure, or you accept the risk; "
+        "repeatable",
+        "ส่งไปยังคิวนี้แม้ไม่มี DLQ เพราะ consumer เก็บข้อความที่ล้มเหลวซ้ำไว้เอง หรือคุณยอมรับความเสี่ยง ระบุซ้ำได้",
+    ),
+    "help --workers-can-write": (
+        "State that this queue's Celery workers have write permission on the redrive exchange; repeatable",
+        "ยืนยันว่า worker ของ Celery ในคิวนี้มีสิทธิ์ write บน exchange สำหรับ redrive ระบุซ้ำได้",
     ),
     "help --held": (
         "Select every message that triage held, unless it only waits for an answer",

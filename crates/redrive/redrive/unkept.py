@@ -1,11 +1,16 @@
 """Finds the destinations that have no DLQ. A message that fails there again may end in no queue."""
 
+import shlex
 from collections.abc import Iterable
 
 from .broker import Broker
-from .console import listed
+from .console import RefusalError, listed
 from .origin import Origin
 from .plan import Plan
+
+
+def no_dlq(queue: str) -> RefusalError:
+    return RefusalError("no_dlq", queue=queue, flag=shlex.quote(f"--accept-no-dlq={queue}"))
 
 
 def unkept_failures(plan: Plan, sends: Iterable[tuple[str, Origin | None]], broker: Broker) -> dict[str, str] | None:

@@ -18,8 +18,12 @@ from workers import Service
 PERMITTED = {
     "alarm": lambda case: case.has_alarm,
     "no_consumer": lambda case: case.has_ttl and not case.is_consuming,
+    "no_dlq": lambda case: case.failure != "reject",
+    "worker_permission": lambda case: case.consumer == "celery" and case.exchange,
     "no_source": lambda case: case.failure in {"bare", "delay"} or (case.failure == "spring" and case.exchange),
 }
+# The flag that lifts a refusal for the source queue.
+FLAGS = {"no_source": "--to", "no_dlq": "--accept-no-dlq", "worker_permission": "--workers-can-write"}
 # How long a worker with an empty queue may be silent before its missing tasks count as lost.
 SILENCE_SECONDS = 15
 # Ends the test if a worker has crashed.
@@ -241,19 +245,18 @@ class Comparison:
         """Does what each permitted refusal says, and runs the plan again."""
         operation = {"celery": "properties.correlation_id", "dramatiq": "body.message_id"}.get(self.case.consumer)
         self.shell.triage(twin, operation=operation or "body.operation_id", created=str(int(time.time())))
-        to, canary = [], ["--max", "1"] if self.case.has_canary else []
+        flags, canary = [], ["--max", "1"] if self.case.has_canary else []
         with ExitStack() as alarm:
             if self.case.has_alarm:
                 alarm.enter_context(self.node.alarm())
-            while (refusals := self.command(twin, *EXECUTE, *to, *canary)) or canary:
+            while (refusals := self.command(twin, *EXECUTE, *flags, *canary)) or canary:
                 permitted = {code for code, applies in PERMITTED.items() if applies(self.case)} - self.refusals
                 if unexpected := refusals - permitted:
                     self.violations += [f"refused: {it}" for it in unexpected]
                     return
                 self.refusals |= refusals
                 canary = canary if refusals else []
-                if "no_source" in refusals:
-                    to = ["--to", twin.source]
+                flags += [f"{FLAGS[code]}={twin.source}" for code in sorted(refusals & FLAGS.keys())]
                 if "no_consumer" in refusals:
                     twin.start_consumer()
                 if "alarm" in refusals:
@@ -268,6 +271,6 @@ class Comparison:
             headers = (properties.headers or {}) | {"NServiceBus.FailedQ": twin.next}
             twin.channel.basic_publish("", twin.dlq, body, pika.BasicProperties(headers=headers))
         self.shell.triage(twin, "follow-ups", created=str(int(time.time())), redrives=1, budget=2)
-        self.command(twin, "run", "follow-ups", "--execute", "--rate", "10000")
+        self.command(twin, "run", "follow-ups", "--execute", "--rate", "10000", "--accept-no-dlq", twin.next)
         self.require(twin.depth(twin.next) == self.case.count, "follow-up misrouted")
         twin.dlq = dlq

@@ -37,9 +37,8 @@ impl Incident<'_> {
         let (draft, summary) = self.plan_files(triage, destinations, &ByNumber::new())?;
         self.set_approval(triage, None)?;
         let draft = draft.iter().find(|(name, _)| name == plan::PLAN_NAME).filter(|_| summary.scripted > 0);
-        let has_celery = triage.analysis.rows().iter().any(|row| row.system().as_str().contains("celery"));
         let (outcomes, forecast) = match draft {
-            Some((_, bytes)) => self.dry_run(&String::from_utf8_lossy(bytes), has_celery)?,
+            Some((_, bytes)) => self.dry_run(&String::from_utf8_lossy(bytes))?,
             None => Default::default(),
         };
 
@@ -148,9 +147,10 @@ impl Incident<'_> {
             &mut collect,
         )
         .map_err(|error| Error::new("no_plan", error).explained_by("refused"))?;
-        // The script is one folder up, and only `commands.md` needs the bodies.
+        // The script and `.gitignore` are one folder up, and only `commands.md` needs the bodies.
         files.retain(|(name, _)| {
-            name != plan::SCRIPT_NAME && (summary.manual > 0 || !name.starts_with("bodies/"))
+            ![plan::SCRIPT_NAME, plan::GITIGNORE_NAME].contains(&name.as_str())
+                && (summary.manual > 0 || !name.starts_with("bodies/"))
         });
         Ok((files, summary))
     }

@@ -3,8 +3,8 @@
 use super::round::EXPORT_NAME;
 use super::step::Step;
 use super::terminal::Answer;
-use crate::command::{Context, Error};
-use report::triage::plan::{PLAN_NAME, SCRIPT_NAME};
+use crate::command::{Context, Error, plan_directory};
+use report::triage::plan::{GITIGNORE, GITIGNORE_NAME, PLAN_NAME, SCRIPT_NAME};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -228,9 +228,7 @@ impl<'a> Folder<'a> {
                 }
                 // The folder has unrelated files, so it is not an incident of this command.
                 Err(_)
-                    if context
-                        .host
-                        .read_dir(&path)
+                    if plan_directory::entries(&path, context)
                         .is_ok_and(|it| it.iter().any(|(name, _)| name != SCRIPT_NAME)) =>
                 {
                     continue;
@@ -290,10 +288,17 @@ impl<'a> Folder<'a> {
     }
 
     pub(super) fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Error> {
-        let (host, path) = (self.context.host, self.file(name));
-        host.create_dir_all(path.rsplit_once('/').map_or(&self.path, |(parent, _)| parent))
-            .and_then(|()| host.write_file(&path, bytes))
-            .map_err(|error| Error::io("cannot_write", &path, &error))
+        let path = self.file(name);
+        let written = self.context.host.write_private_file(&path, bytes);
+        written.map_err(|error| Error::io("cannot_write", &path, &error))
+    }
+
+    /// Creates the folder, and keeps it out of version control. A `.gitignore` that is already there stays.
+    pub(super) fn create(&self) -> Result<(), Error> {
+        if self.context.read_file(&self.file(GITIGNORE_NAME)).is_ok() {
+            return Ok(());
+        }
+        self.write(GITIGNORE_NAME, GITIGNORE)
     }
 
     pub(super) fn save(&self) -> Result<(), Error> {

@@ -21,6 +21,7 @@ mod copies;
 mod copy_set;
 mod resolve;
 mod returns;
+mod risks;
 mod round;
 mod script;
 mod send;

@@ -199,6 +199,7 @@ impl<'a> Script<'a> {
     /// Writes this build's script into the folder, and uses it from now on.
     pub(super) fn install(&mut self, folder: &Folder<'_>) -> Result<(), Error> {
         self.path = folder.file(SCRIPT_NAME);
+        folder.create()?;
         folder.write(SCRIPT_NAME, SCRIPT.as_bytes())
     }
 

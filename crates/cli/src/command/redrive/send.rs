@@ -66,7 +66,7 @@ pub(super) enum Resumed {
 
 impl Incident<'_> {
     pub(super) fn resume_plan(&mut self) -> Result<Resumed, Error> {
-        let (outcomes, _) = self.dry_run("", false)?;
+        let (outcomes, _) = self.dry_run("")?;
         if outcomes.iter().any(|it| it.code == "expired") {
             return self.say("plan.expired", &[]).map(|()| Resumed::ExportAgain);
         }
@@ -209,6 +209,7 @@ impl Incident<'_> {
         for pair in self.arguments.all("reroute").collect::<Vec<_>>().chunks(2) {
             flags.extend(["--reroute"].iter().chain(pair).map(|word| (*word).to_owned()));
         }
+        flags.extend(self.risk_flags());
         flags
     }
 

@@ -16,7 +16,7 @@ pub(super) struct Outcome {
     #[serde(rename = "outcome")]
     pub(super) code: String,
     text: String,
-    queue: Option<String>,
+    pub(super) queue: Option<String>,
     fifo_group: Option<String>,
 }
 
@@ -50,19 +50,26 @@ pub(super) fn steps_of(outcomes: &[Outcome], groups: &[Group]) -> Vec<Step> {
 
 impl Incident<'_> {
     /// Checks this round's plan against the broker, or else `draft` if it is not empty. Nothing is received or sent.
-    pub(super) fn dry_run(&self, draft: &str, has_celery: bool) -> Result<(Vec<Outcome>, Forecast), Error> {
-        let command = self.plan_command(self.folder.progress.round, &[]);
-        let output =
-            self.script.run_on_draft(&command, draft, &mut |_| self.text("progress.checking", &[]))?;
+    ///
+    /// It asks about the refusals that the operator can lift, and checks again after each *Yes*.
+    pub(super) fn dry_run(&mut self, draft: &str) -> Result<(Vec<Outcome>, Forecast), Error> {
+        let (output, outcomes) = loop {
+            let command = self.plan_command(self.folder.progress.round, &[]);
+            let output =
+                self.script.run_on_draft(&command, draft, &mut |_| self.text("progress.checking", &[]))?;
+            let outcomes: Vec<Outcome> = output.all("progress")?;
+            if !self.ask_risks(&outcomes, !draft.is_empty())? {
+                break (output, outcomes);
+            }
+        };
         for event in output.events.iter().filter(|it| it.code == "exchange_permission") {
             let [exchange, queue] =
                 ["exchange", "queue"].map(|name| event.values[name].as_str().unwrap_or_default());
-            let key = if has_celery { "plan.exchange_for_celery" } else { "plan.exchange" };
-            self.say(key, &[("exchange", &exchange), ("queue", &queue)])?;
+            self.say("plan.exchange", &[("exchange", &exchange), ("queue", &queue)])?;
         }
         let mut forecast: Forecast = output.one("forecast")?;
         forecast.unkept_failures = output.unkept_failures();
-        Ok((output.all("progress")?, forecast))
+        Ok((outcomes, forecast))
     }
 
     /// One line for each reason, with the first message that has it.

@@ -1,0 +1,45 @@
+//! Asks about each destination where a message could be lost. The script sends there only with a flag, which *Yes* adds.
+
+use super::Incident;
+use super::step::Outcome;
+use super::terminal::{Answer, YES_NO_UNKNOWN};
+use crate::command::Error;
+use std::collections::BTreeSet;
+
+/// The code of each such refusal, and the script's flag that lifts it for one queue.
+const RISKS: [(&str, &str); 2] =
+    [("no_dlq", "--accept-no-dlq"), ("worker_permission", "--workers-can-write")];
+
+impl Incident<'_> {
+    /// Asks the questions that these outcomes raise and this round has not answered. Returns whether any got *Yes*.
+    pub(super) fn ask_risks(&mut self, outcomes: &[Outcome], can_go_back: bool) -> Result<bool, Error> {
+        let refusals = outcomes.iter().filter(|it| RISKS.iter().any(|(code, _)| it.code == *code));
+        let risks: BTreeSet<_> = refusals.filter_map(|it| Some((&it.code, it.queue.as_ref()?))).collect();
+        let mut is_any_accepted = false;
+        for (code, queue) in risks {
+            let key = format!("{code}:{queue}");
+            if self.folder.state.answers.contains_key(&key) {
+                continue;
+            }
+            let question = self.text(&format!("risk.{code}"), &[("queue", queue)]);
+            self.script.discard_typed_input();
+            let answer = if can_go_back {
+                self.choose_or_go_back(&question, YES_NO_UNKNOWN)?
+            } else {
+                self.choose(&question, YES_NO_UNKNOWN)?
+            };
+            self.remember(&key, answer.id())?;
+            is_any_accepted |= answer == Answer::Yes;
+        }
+        Ok(is_any_accepted)
+    }
+
+    /// The script's flags for the questions that got *Yes* in this round.
+    pub(super) fn risk_flags(&self) -> impl Iterator<Item = String> {
+        let accepted = self.folder.state.answers.iter().filter(|(_, answer)| *answer == Answer::Yes.id());
+        accepted.filter_map(|(key, _)| {
+            let (code, queue) = key.split_once(':')?;
+            RISKS.iter().find(|it| it.0 == code).map(|(_, flag)| format!("{flag}={queue}"))
+        })
+    }
+}
