@@ -69,7 +69,7 @@ impl Options {
 ///
 /// # Errors
 /// When no queue was read, unless discovered source code could not be parsed; a syntax error takes precedence over an unrelated
-/// file. Also when the options name a rule or question that does not exist.
+/// file. Also when a config exceeds a limit on expansion or nesting, or the options name a rule or question that does not exist.
 pub fn analyze(inputs: &[Input], options: &Options) -> Result<Analysis, Error> {
     analyze_with_regex(inputs, options, builtin_engine)
 }
@@ -240,6 +240,9 @@ impl<'a> Engine<'a> {
             all.caveats.extend(part.caveats);
             all.ignored += part.ignored;
             all.baselined += part.baselined;
+        }
+        if let Some(error) = all.errors.iter().find(|it| it.kind.is_limit()) {
+            return Err(error.clone());
         }
         let has_code = inputs.iter().any(|it| FileType::of(it.name).is_none_or(FileType::is_code));
         caveat::add_limits(&mut all, has_code);

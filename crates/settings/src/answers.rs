@@ -19,6 +19,7 @@ const QUESTIONS: &[&str] = &[
     "queue_served",
     "recoverer",
     "requeues",
+    "requeues_with_nack",
     "sink_connector",
     "super_fetch",
     "tolerates_all",

@@ -114,6 +114,9 @@ pub(crate) const TFVARS_VALUE: Caveat = Caveat::new(
     "สมมติว่าใช้ค่าของ {subjects} จาก terraform.tfvars หรือ *.auto.tfvars",
 );
 
+/// Tracks a variable to which a variable file gives another value. It becomes a question, and so has no text.
+pub(crate) const OVERRIDDEN_VARIABLE: Caveat = Caveat::new("overridden_variable", "", "");
+
 pub(crate) const STAGE: Caveat =
     Caveat::new("stage", "Assumed: the stage is {subjects}.", "สมมติว่า stage คือ {subjects}");
 

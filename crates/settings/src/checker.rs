@@ -138,9 +138,9 @@ impl Checker<'_> {
             || ask.kind == AnswerKind::Number;
         is_relevant.then(|| OpenQuestion {
             id: ask.id.clone(),
-            answer_id: Some(ask.id.clone()),
+            answer_id: ask.is_answerable.then(|| ask.id.clone()),
             kind: if ask.is_boolean { AnswerKind::Truth } else { ask.kind },
-            is_sampled: ask.kind == AnswerKind::Number && ask.id.starts_with("value:"),
+            is_sampled: ask.may_sample && ask.kind == AnswerKind::Number && ask.id.starts_with("value:"),
             missing: ask.missing.clone(),
             location: ask.span.map(|it| self.locate(model, Some(it))),
             consequences,

@@ -87,6 +87,12 @@ pub enum ErrorKind {
     UnreadQueue,
     /// A file or subdirectory in a directory could not be opened.
     CannotRead,
+    /// Modules, loops or references expand to more values than the limit.
+    ExpansionLimit,
+    /// Modules or base classes are nested more deeply than the limit.
+    NestingLimit,
+    /// A function, event or resource of `serverless.yml` is behind more nested variables than the limit.
+    ReferenceLimit,
 }
 
 impl ErrorKind {
@@ -116,6 +122,9 @@ impl ErrorKind {
         Self::AmqpSource,
         Self::UnreadQueue,
         Self::CannotRead,
+        Self::ExpansionLimit,
+        Self::NestingLimit,
+        Self::ReferenceLimit,
     ];
 
     /// The stable code.
@@ -145,6 +154,9 @@ impl ErrorKind {
             Self::AmqpSource => "amqp_source",
             Self::UnreadQueue => "unread_queue",
             Self::CannotRead => "cannot_read",
+            Self::ExpansionLimit => "expansion_limit",
+            Self::NestingLimit => "nesting_limit",
+            Self::ReferenceLimit => "reference_limit",
         }
     }
 
@@ -162,6 +174,11 @@ impl ErrorKind {
                 | Self::InvalidCode
                 | Self::CodeTooDeep
         )
+    }
+
+    /// Whether a reader stopped at a limit, so that any queue may be missing. The whole check is then refused.
+    pub(crate) fn is_limit(self) -> bool {
+        matches!(self, Self::ExpansionLimit | Self::NestingLimit | Self::ReferenceLimit)
     }
 
     /// Whether the input is not queue config, so that skipping it cannot hide a finding.
@@ -220,6 +237,9 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
+/// The most levels of Terraform modules, or of a job's base classes, that are read.
+pub(crate) const MAX_NESTING: usize = 16;
+
 /// A parser's error at a byte offset.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct SyntaxError {
@@ -234,6 +254,7 @@ impl SyntaxError {
         // Curly quotes in prose are not an error.
         let is_code = self.kind.is_syntax() || text.contains(['=', '{']);
         let is_curly = is_code
+            && !self.kind.is_limit()
             && !matches!(self.kind, ErrorKind::TooDeep | ErrorKind::CodeTooDeep)
             && text.contains(['“', '”', '‘', '’']);
         let kind = if is_curly { ErrorKind::CurlyQuote } else { self.kind };

@@ -72,9 +72,12 @@ impl<'a> Samples<'a> {
                 .warnings
                 .extend(analysis.errors.extract_if(.., |it| self.is_discovered(&it.file)));
         }
+        let is_sample = |file: &str| self.is_discovered(file) && self.is_in_sample_directory(file);
+        analysis
+            .warnings
+            .extend(analysis.errors.extract_if(.., |it| it.kind.is_limit() && is_sample(&it.file)));
         for error in analysis.errors.iter_mut().chain(&mut analysis.warnings) {
-            let is_sample = self.is_discovered(&error.file) && self.is_in_sample_directory(&error.file);
-            error.is_unread = !is_sample
+            error.is_unread = !is_sample(&error.file)
                 && matches!(
                     error.kind,
                     ErrorKind::CdkSource
@@ -170,7 +173,7 @@ pub(crate) fn errors(analysis: &mut Analysis, inputs: &[Input], sources: &Source
     for error in std::mem::take(&mut analysis.errors) {
         let list = match (error.kind, sources.named(&error.file)) {
             _ if !seen.insert((error.file.clone(), error.code(), error.subject.clone())) => continue,
-            (ErrorKind::MissingInclude, _) => &mut analysis.errors,
+            (kind, _) if kind == ErrorKind::MissingInclude || kind.is_limit() => &mut analysis.errors,
             (ErrorKind::CdkSource | ErrorKind::AmqpSource | ErrorKind::UnreadQueue, _) => {
                 &mut analysis.warnings
             }

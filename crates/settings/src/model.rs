@@ -176,6 +176,10 @@ pub(crate) struct Ask {
     pub(crate) missing: Option<String>,
     /// Whether the value is a boolean, although it is read as a number.
     pub(crate) is_boolean: bool,
+    /// Whether the question may be dropped if no sample value changes the findings.
+    pub(crate) may_sample: bool,
+    /// Whether an answer can settle it.
+    pub(crate) is_answerable: bool,
     /// The code that makes the value unknown.
     pub(crate) span: Option<Span>,
     /// Each class of answers, with the resulting behavior and its threshold.
@@ -184,7 +188,16 @@ pub(crate) struct Ask {
 
 impl Ask {
     pub(crate) fn new(id: &str, kind: AnswerKind, replies: Vec<(Answer, Behavior, Option<i64>)>) -> Self {
-        Ask { id: id.to_owned(), kind, missing: None, is_boolean: false, span: None, replies }
+        Ask {
+            id: id.to_owned(),
+            kind,
+            missing: None,
+            is_boolean: false,
+            may_sample: true,
+            is_answerable: true,
+            span: None,
+            replies,
+        }
     }
 
     /// Asks for a value that the reader could not resolve.

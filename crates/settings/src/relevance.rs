@@ -219,6 +219,8 @@ pub fn names_queue_system(input: &Input) -> bool {
     let libraries: &[&str] = match FileType::of(input.name) {
         Some(FileType::Python) => &["celery"],
         Some(FileType::JavaScript) => &["bullmq", "'bull'", "\"bull\"", "@nestjs/bull"],
+        // It may define a variable that a queue uses, or call a module that has queues.
+        Some(FileType::Terraform) if input.bytes.len() > MAX_FILE_SIZE => return true,
         Some(FileType::Document) => {
             return mentions_queue(input.name, &text) && (declares_queue(input) || declares_consumer(&text));
         }

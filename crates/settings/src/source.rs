@@ -202,6 +202,10 @@ pub(crate) struct Sources {
     pub(crate) celery_launchers: OnceCell<Vec<FileId>>,
     /// For each Python file, the files that combine it with others through star imports.
     pub(crate) star_importers: OnceCell<BTreeMap<FileId, Vec<FileId>>>,
+    /// The Terraform variable files that are loaded only with `-var-file`.
+    pub(crate) variable_files: OnceCell<crate::readers::VariableFiles>,
+    /// The limit at which the current reader stopped, and where.
+    exceeded: Cell<Option<(ErrorKind, Span)>>,
 }
 
 impl Sources {
@@ -244,6 +248,25 @@ impl Sources {
         let middle = ids.partition_point(|id| normalize(&self.files[id.0].name) < near);
         let start = middle.saturating_sub(MAX_FILES / 2).min(ids.len().saturating_sub(MAX_FILES));
         ids[start..].iter().take(MAX_FILES).map(|id| &self.files[id.0])
+    }
+
+    /// The files whose path starts with this one, in path order.
+    pub(crate) fn under(&self, path: &str) -> impl Iterator<Item = &SourceFile> + use<'_> {
+        let prefix = normalize(path);
+        let paths = self.by_path.range(prefix.clone()..).take_while(move |it| it.0.starts_with(&prefix));
+        paths.map(|(_, id)| &self.files[id.0])
+    }
+
+    /// Records that the current reader stopped at a limit, which discards its result.
+    pub(crate) fn exceed(&self, limit: ErrorKind, span: Span) {
+        self.exceeded.set(self.exceeded.get().or(Some((limit, span))));
+    }
+
+    /// The error for the limit that was exceeded since the last call. It is reported in `fallback` if it has no place.
+    pub(crate) fn take_exceeded(&self, fallback: &SourceFile) -> Option<Error> {
+        let (kind, span) = self.exceeded.take()?;
+        let (file, at) = self.get(span.file).map_or((fallback, 0), |it| (it, span.from));
+        Some(SyntaxError { kind, at }.in_file(file))
     }
 
     pub(crate) fn files(&self) -> &[SourceFile] {

@@ -140,11 +140,16 @@ fn circular_references_are_unknown() {
         )
     };
     for text in [
-        format!("Conditions:\n  A: !Or [!Condition A, !Condition A]\n{}", queue("!If [A, 60, 345600]")),
+        format!("Conditions:\n  A: !Not [!Condition A]\n{}", queue("!If [A, 60, 345600]")),
         format!("a: ${{self:a}}\nresources:\n  {}", queue("'${self:a}'")),
     ] {
         assert!(matches!(check_text(&text).queues[0].status, QueueStatus::Undecidable { .. }), "{text}");
     }
+    // A cycle that branches uses up the expansion limit, after which no other reference would be resolved.
+    let text =
+        format!("Conditions:\n  A: !Or [!Condition A, !Condition A]\n{}", queue("!If [A, 60, 345600]"));
+    let result = analyze(&[Input::new("", text.as_bytes())], &Options::default());
+    assert_eq!(result.unwrap_err().code(), "expansion_limit");
 }
 
 #[test]

@@ -145,7 +145,10 @@ fn a_fix_in_code_that_may_not_run_is_not_applied() {
 #[test]
 fn a_result_names_variables_and_other_variable_files() {
     let (main, prod) = (case!("tf-prod-tfvars", "main.tf"), case!("tf-prod-tfvars", "prod.tfvars"));
-    assert_eq!(check(&[main, prod]).queues[0].status, QueueStatus::Clean);
+    assert_eq!(
+        check(&[main, prod]).queues[0].status,
+        QueueStatus::Undecidable { missing: vec!["var.dlq".to_owned()] }
+    );
     assert_eq!(caveats(&[main, prod]), ["parameter_default var.dlq", "variable_file prod.tfvars"]);
     assert_eq!(
         caveats(&[main, ("terraform.tfvars", "dlq = true"), ("prod/terraform.tfvars", prod.1)]),

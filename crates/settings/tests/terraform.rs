@@ -215,18 +215,19 @@ fn a_module_is_reported_once_and_cycles_end() {
 }
 
 #[test]
-fn long_and_exponential_chains_are_unknown() {
-    for (length, link) in [(500, "local.NEXT"), (25, "[local.NEXT, local.NEXT]")] {
+fn a_long_chain_is_unknown_and_an_exponential_one_is_refused() {
+    let chain = |length, link: &str| {
         let locals: Vec<_> = (0..length)
             .map(|it| format!("v{it} = {}", link.replace("NEXT", &format!("v{}", it + 1))))
             .collect();
-        let text = format!(
-            "{}locals {{\n{}\n}}",
-            queue("visibility_timeout_seconds = local.v0 + 1"),
-            locals.join("\n")
-        );
-        assert_eq!(visibility(&[("main.tf", &text)]), None);
-    }
+        format!("{}locals {{\n{}\n}}", queue("visibility_timeout_seconds = local.v0 + 1"), locals.join("\n"))
+    };
+    assert_eq!(visibility(&[("main.tf", &chain(500, "local.NEXT"))]), None);
+    let text = chain(25, "[local.NEXT, local.NEXT]");
+    assert_eq!(
+        analyze(&inputs(&[("main.tf", &text)]), &Options::default()).unwrap_err().code(),
+        "expansion_limit"
+    );
 }
 
 #[test]

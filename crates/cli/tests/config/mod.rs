@@ -8,14 +8,18 @@ mod ci;
 mod deliveries;
 mod findings;
 mod fixes;
+mod interrupted_fix;
 mod jobs;
+mod limits;
 mod losses;
 mod permissions;
 mod projects;
 mod reports;
+mod requeues;
 mod spelling;
 mod test_files;
 mod unread;
+mod variable_files;
 mod walk;
 
 use serde_json::Value;

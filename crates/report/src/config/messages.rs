@@ -91,6 +91,7 @@ pub fn question_message(question: &OpenQuestion, language: Language) -> String {
 /// `quote` formats text from the input.
 fn question_sentence(question: &OpenQuestion, language: Language, quote: impl Fn(&str) -> String) -> String {
     let (key, name) = match question.id.split_once(':') {
+        Some(parts @ ("variable_file", _)) => parts,
         Some((_, name)) if question.answer_id.is_none() => ("unanswerable", name),
         Some(("value", name)) if question.kind == AnswerKind::Truth => match name.rsplit_once('.') {
             _ if question.missing.is_none() => ("backoff", name),

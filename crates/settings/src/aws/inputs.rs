@@ -5,8 +5,14 @@ use crate::Caveat;
 use crate::model::QueueModel;
 use std::collections::BTreeMap;
 
-/// The most deployment inputs that are reported per resource. The limit keeps the work linear.
+/// The most deployment inputs of one kind that are reported per resource. The limit keeps the work linear.
 pub(crate) const MAX_INPUTS: usize = 16;
+
+/// Whether a caveat about an input is not among the `known` ones, and there is room for another of its kind.
+pub(crate) fn is_new_input<'a>(known: impl Iterator<Item = &'a Caveat>, caveat: &Caveat) -> bool {
+    let mut same_kind = known.filter(|it| it.id == caveat.id).enumerate();
+    same_kind.all(|(index, it)| index + 1 < MAX_INPUTS && it.subject != caveat.subject)
+}
 
 /// Whether a resource's property, in any format's spelling, is one that the rules depend on.
 pub(crate) fn is_setting(name: &str) -> bool {
@@ -45,7 +51,7 @@ impl Inputs {
     pub(crate) fn add(&mut self, resource: &str, assumed: impl IntoIterator<Item = Caveat>) {
         let all = self.0.entry(resource.to_owned()).or_default();
         for caveat in assumed {
-            if all.len() < MAX_INPUTS && !all.contains(&caveat) {
+            if is_new_input(all.iter(), &caveat) {
                 all.push(caveat);
             }
         }

@@ -19,7 +19,7 @@ mod values;
 pub(crate) use dlq::is_dlq_name;
 pub(crate) use editor::Editor;
 pub(crate) use handlers::{Handler, HandlerIndex, may_be_handler};
-pub(crate) use inputs::{Inputs, MAX_INPUTS, is_setting};
+pub(crate) use inputs::{Inputs, MAX_INPUTS, is_new_input, is_setting};
 pub(crate) use limits::Limit;
 pub(crate) use pushed::PERMISSION as DLQ_PERMISSION;
 pub(crate) use shared_dlqs::SharedDlqs;

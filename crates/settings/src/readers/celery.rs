@@ -106,7 +106,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
             .filter(|it| it.class.is_none() || !it.options.is_empty())
         {
             let sent = defined.get(&task.name).copied().filter(|_| task.is_message);
-            let own = task_options(task, sent, &config, &classes);
+            let own = task_options(task, sent, &config, &classes, context.sources);
             if own.is_empty() && is_configured {
                 plain.push(task.name.as_str());
                 continue;

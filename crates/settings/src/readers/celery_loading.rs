@@ -3,13 +3,11 @@
 use super::celery_config::{Found, Holder, Site};
 use super::celery_module::Module;
 use super::celery_tasks::program_at;
+use crate::error::{ErrorKind, MAX_NESTING};
 use crate::program::{self, DefinitionKind, Language, SPREAD, is_module};
 use crate::relevance::base_name;
 use crate::source::{Sources, Span};
 use crate::tree::Node;
-
-/// The most classes that are followed from the one that an app loads.
-const MAX_CLASSES: usize = 16;
 
 /// The kind of object that an app loads its settings from.
 #[derive(PartialEq, Eq, Debug)]
@@ -37,8 +35,16 @@ pub(super) fn is_django(app: &Module, source: &str) -> bool {
 
 /// The names of a class and of its bases. It is empty for a function.
 fn lineage(class: Span, sources: &Sources) -> Vec<String> {
-    let (mut names, mut pending) = (Vec::new(), vec![class]);
-    while let Some(whole) = pending.pop().filter(|_| names.len() < MAX_CLASSES) {
+    let (mut names, mut pending, mut seen) = (Vec::new(), vec![class], Vec::new());
+    while let Some(whole) = pending.pop() {
+        if seen.contains(&whole) {
+            continue;
+        }
+        if seen.len() > MAX_NESTING {
+            sources.exceed(ErrorKind::NestingLimit, class);
+            break;
+        }
+        seen.push(whole);
         let Some(program) = program_at(whole, sources) else { continue };
         for class in
             program.definitions.iter().filter(|it| it.whole == whole && it.kind == DefinitionKind::Class)

@@ -5,12 +5,10 @@ use super::celery_loading::{Loaded, is_django, is_never_loaded};
 use super::celery_module::Module;
 use super::celery_stars::{Expansion, base_classes, is_combining};
 use super::celery_tasks::Task;
+use crate::error::{ErrorKind, MAX_NESTING};
 use crate::program::{self, Language, Reference, SPREAD, is_module, nearest};
 use crate::source::{SourceFile, Sources, Span};
 use std::collections::BTreeSet;
-
-/// The most base classes of a task that are followed.
-const MAX_ANCESTORS: usize = 16;
 
 /// The settings of an app, and the tasks that run with them.
 pub(super) struct Config<'a> {
@@ -246,11 +244,12 @@ pub(super) fn task_options(
     sent: Option<&Task>,
     config: &Config,
     classes: &[&Task],
+    sources: &Sources,
 ) -> Vec<Found> {
     let mut options = [sent.map_or(&[][..], |it| &it.options), &task.options].concat();
     let mut current = sent.unwrap_or(task);
-    for _ in 0..MAX_ANCESTORS {
-        let Some(base) = &current.base else { break };
+    let mut bases = Vec::new();
+    while let Some(base) = &current.base {
         let defined = classes.iter().find(|it| it.class == base.definition);
         if defined.is_none() && matches!(&*base.name, "Task" | "DjangoTask" | "AbortableTask") {
             break;
@@ -260,6 +259,14 @@ pub(super) fn task_options(
             options.splice(..0, unresolved(&base.name, current.span, Site::Task));
             break;
         };
+        if bases.contains(&class.span) {
+            break;
+        }
+        if bases.len() == MAX_NESTING {
+            sources.exceed(ErrorKind::NestingLimit, task.span);
+            break;
+        }
+        bases.push(class.span);
         options.splice(..0, class.options.clone());
         current = class;
     }

@@ -46,7 +46,7 @@ mod job_severity;
 pub(crate) use detect::detect;
 pub(crate) use serverless::{is_included, missing_includes};
 pub(crate) use sidekiq_processes::Processes as SidekiqProcesses;
-pub(crate) use terraform::{find_shared_dlqs, unused_variable_files};
+pub(crate) use terraform::{VariableFiles, find_shared_dlqs, unused_variable_files};
 
 use crate::model::QueueModel;
 use crate::program::{self, Language};
@@ -86,9 +86,12 @@ pub(crate) struct Context<'a> {
 impl Reader {
     /// Reads one project. If values are unresolved, the reader may run again with sample answers.
     pub(crate) fn read(&self, files: &[&SourceFile], context: &Context) -> Result<Vec<QueueModel>, Error> {
-        let read = |context: &Context| match self.scope {
-            Scope::File(read) => Ok(files.iter().flat_map(|file| read(file, context)).collect()),
-            Scope::Project { read, .. } => read(files, context),
+        let read = |context: &Context| {
+            let models = match self.scope {
+                Scope::File(read) => Ok(files.iter().flat_map(|file| read(file, context)).collect()),
+                Scope::Project { read, .. } => read(files, context),
+            };
+            files.first().and_then(|it| context.sources.take_exceeded(it)).map_or(models, Err)
         };
         let mut models: Vec<_> = read(context)?;
         crate::scoped_answers::apply(&mut models, files, context, read)?;

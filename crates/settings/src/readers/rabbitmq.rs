@@ -192,6 +192,10 @@ fn new_model(queue: &Queue, behavior: Behavior) -> QueueModel {
     model
 }
 
+fn version_question() -> Ask {
+    Ask::new("broker_version", AnswerKind::Number, Vec::new())
+}
+
 /// Records a setting that a rule needs, and asks for it if it is unresolved.
 fn require(model: &mut QueueModel, id: SettingId, fact: Fact) {
     if let Fact::Unknown(name) = &fact {
@@ -234,7 +238,9 @@ impl Definitions<'_> {
         model.patches = self.fixes.for_source(queue);
         let is_chosen = queue.kind == QueueType::Quorum && queue.setting("delivery-limit").is_some();
         let why = if is_chosen { Assumption::EXPLICIT_CHOICE } else { Assumption::DEFAULT_INSTALLATION };
-        model.note(&poison_loops::RULE, why);
+        if !limit.is_set() {
+            model.note(&poison_loops::RULE, why);
+        }
         model.note(&one_try::RULE, Assumption::EXPLICIT_CHOICE);
         model.assume(&letters_nowhere::RULE, COMPLETE_TOPOLOGY);
 
@@ -252,6 +258,9 @@ impl Definitions<'_> {
                 model.point(&looking_deletes::RULE, dlq.setting("delivery-limit").unwrap_or(dlq.node).span);
                 model.patches.extend(self.fixes.remove_delivery_limit(dlq));
             }
+        }
+        if has_consumer {
+            self.requeue_method(&mut model, queue, &limit);
         }
         self.consumer_timeout(&mut model, queue);
         match route {
@@ -369,13 +378,15 @@ impl Definitions<'_> {
             Behavior { tries: 2, has_letters: true, letters_may_drop, ..Behavior::default() },
         );
         model.patches.extend(self.fixes.reject_publish(queue));
+        let limit = self.broker.delivery_limit(queue);
+        self.requeue_method(&mut model, queue, &limit);
         self.consumer_timeout(&mut model, queue);
         if queue.setting("dead-letter-exchange").is_some() {
             self.unless(&mut model, "topology", Some("bindings"), |it| it.letters_nowhere = true);
         } else {
             self.unless(&mut model, "has_dlq", Some("x-dead-letter-exchange"), |it| it.has_letters = false);
         }
-        Self::delivery_limit(&mut model, self.broker.delivery_limit(queue), false);
+        Self::delivery_limit(&mut model, limit, false);
         rabbitmq_spelling::report(queue, &mut model);
         model
     }
@@ -400,11 +411,32 @@ impl Definitions<'_> {
 
     fn delivery_limit(model: &mut QueueModel, limit: Fact, needs_version: bool) {
         if matches!(&limit, Fact::Unknown(name) if name == "version") {
-            let ask = Ask::new("broker_version", AnswerKind::Number, Vec::new());
+            let ask = version_question();
             model.asks.push(if needs_version { ask.missing("rabbitmq_version") } else { ask });
             model.facts.push((SettingId::MaxAttempts, limit));
         } else {
             require(model, SettingId::MaxAttempts, limit);
+        }
+    }
+
+    /// Since 4.3, a requeue with `basic.nack` does not count toward the delivery limit. One with `basic.reject` or a crash does.
+    fn requeue_method(&self, model: &mut QueueModel, queue: &Queue, limit: &Fact) {
+        const QUESTION: &str = "requeues_with_nack";
+        let Broker { version, answers, .. } = *self.broker;
+        // Without a version, a default limit is unknown, and the version is asked for first.
+        let is_limited = limit.is_set() && (version.is_some() || queue.setting("delivery-limit").is_some());
+        if queue.kind != QueueType::Quorum || !is_limited || version.is_some_and(|it| it < 403) {
+            return;
+        }
+        // A message that crashes its consumer is still dead-lettered or dropped.
+        let endless = Behavior { tries: 0, may_reject: true, ..model.behavior };
+        match answers.truth(QUESTION) {
+            Some(true) if version.is_some() => model.behavior = endless,
+            Some(true) => model.asks.push(version_question().missing("rabbitmq_version")),
+            None if answers.truth("requeues") != Some(false) => {
+                model.asks.push(Ask::new(QUESTION, AnswerKind::Truth, vec![(Answer::Yes, endless, None)]));
+            }
+            _ => {}
         }
     }
 

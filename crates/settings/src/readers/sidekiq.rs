@@ -103,7 +103,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     let defaults = server.span.map(|span| model(&[&Job::unnamed()], span, &application, context));
     let (mut own, mut inherited, mut clean) = (Vec::new(), Vec::new(), Vec::new());
     for job in &application.jobs {
-        let lineage = application.lineage(job);
+        let lineage = application.lineage(job, context.sources);
         let queue_as = Values::of([&job.queue_as]).all().next().map(|it| it.span);
         let mut model = match (job.span(), queue_as.or(job.definition)) {
             (Some(span), _) => model(&lineage, span, &application, context),

@@ -2,14 +2,12 @@
 
 use super::flow::Flow;
 use super::sidekiq_options::{Options, Setting, Timing, Values};
+use crate::error::{ErrorKind, MAX_NESTING};
 use crate::program::{self, Definition, DefinitionKind, Given, Language, Statement, Visit, path_of, walk};
 use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Member, Node, Value};
 use std::collections::BTreeMap;
 use syntax::ast::{Expr, ExprKind, Module};
-
-/// The most classes in a lineage, including the job's own.
-const MAX_ANCESTORS: usize = 8;
 
 /// The methods of Sidekiq and Rails that run their block whenever the application starts.
 const HOOKS: [&str; 8] = [
@@ -315,8 +313,19 @@ impl Application {
     }
 
     /// A job followed by those of its superclasses that are among the inputs.
-    pub(super) fn lineage<'a>(&'a self, job: &'a Job) -> Vec<&'a Job> {
-        std::iter::successors(Some(job), |it| self.parent_of(it)).take(MAX_ANCESTORS).collect()
+    pub(super) fn lineage<'a>(&'a self, job: &'a Job, sources: &Sources) -> Vec<&'a Job> {
+        let mut lineage: Vec<&Job> = Vec::new();
+        for class in std::iter::successors(Some(job), |it| self.parent_of(it)) {
+            if lineage.iter().any(|it| it.path == class.path) {
+                break;
+            }
+            if let Some(span) = job.definition.filter(|_| lineage.len() > MAX_NESTING) {
+                sources.exceed(ErrorKind::NestingLimit, span);
+                break;
+            }
+            lineage.push(class);
+        }
+        lineage
     }
 
     /// A job's superclass, if it is among the inputs. As in Ruby, the enclosing modules are searched from the innermost outwards.

@@ -152,8 +152,9 @@ impl<'a> Application<'a> {
     ) -> Self {
         // A file without consumer settings may still define the keys of placeholders.
         let resources =
-            near.into_iter().flat_map(|it| context.sources.modules(it, "resources")).filter(|file| {
+            near.into_iter().flat_map(|_| context.sources.under(&source_set[1..])).filter(|file| {
                 base_name(&file.name).starts_with("application")
+                    && base_name(file.directory()) == "resources"
                     && matches!(file.extension(), Some("properties" | "yml" | "yaml"))
                     && self::source_set(file) == source_set
                     && files.iter().all(|it| it.id != file.id)

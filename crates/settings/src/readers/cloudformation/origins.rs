@@ -35,10 +35,14 @@ impl Origins {
 
     /// Counts the expansion of a node, and returns whether it is within the limit.
     pub(crate) fn may_expand(&mut self, node: &Node) -> bool {
-        if self.expanded < MAX_EXPANSION {
+        if !self.is_exhausted() {
             self.expanded += node.weight();
         }
-        self.expanded < MAX_EXPANSION
+        !self.is_exhausted()
+    }
+
+    pub(super) fn is_exhausted(&self) -> bool {
+        self.expanded >= MAX_EXPANSION
     }
 
     pub(super) fn definition(&self, usage: Span) -> Span {

@@ -1,6 +1,7 @@
 //! Builds the AWS model from a template's resources.
 
 use super::Origins;
+use crate::ErrorKind;
 use crate::aws::{
     self, BATCH, Declaration, Function, Handler, Mapping, Queue, RETENTION, Sender, Stack, TIMEOUT,
     VISIBILITY, spelling,
@@ -105,6 +106,9 @@ impl<'a> Template<'a> {
         }
         let mut models = self.stack.models(&self.context);
         self.review(&mut models, &resources);
+        if self.origins.is_exhausted() {
+            self.context.sources.exceed(ErrorKind::ExpansionLimit, self.root.span);
+        }
         models
     }
 

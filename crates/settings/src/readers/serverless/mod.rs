@@ -75,7 +75,8 @@ pub(crate) fn missing_includes(file: &SourceFile, context: Context) -> Vec<Error
         let mut variables = Variables::new(root, file, context);
         for (name, depth) in [("functions", 1), ("constructs", 1), ("resources", 2)] {
             let Some(section) = root.get(name) else { continue };
-            for (path, span) in unresolved(&variables.resolve(section, 0), depth) {
+            let resolved = variables.resolve(section, 0);
+            for (path, span) in outline(&resolved, depth).into_iter().filter_map(included_path) {
                 let (file, at) =
                     context.sources.get(span.file).map_or((file, section.span.from), |it| (it, span.from));
                 errors.push(SyntaxError { kind: ErrorKind::MissingInclude, at }.in_file(file).about(path));
@@ -85,14 +86,17 @@ pub(crate) fn missing_includes(file: &SourceFile, context: Context) -> Vec<Error
     errors
 }
 
-/// The `file()` paths in the top levels of a section. Deeper ones are single values, which are reported as unknown.
-fn unresolved(node: &Node, depth: u32) -> Vec<(&str, Span)> {
-    let path = node.name().and_then(|it| Some((it.strip_prefix("file(")?.split_once(')')?.0, node.span)));
+fn included_path(node: &Node) -> Option<(&str, Span)> {
+    Some((node.name()?.strip_prefix("file(")?.split_once(')')?.0, node.span))
+}
+
+/// The top levels of a section, and its events. Deeper nodes are single values, which are reported as unknown.
+fn outline(node: &Node, depth: u32) -> Vec<&Node> {
     let members =
         node.members().iter().filter(|it| it.name == "events" || (depth > 0 && it.name != "Outputs"));
-    path.into_iter()
-        .chain(node.items().iter().flat_map(|it| unresolved(it, depth)))
-        .chain(members.flat_map(|it| unresolved(&it.node, depth.saturating_sub(1))))
+    std::iter::once(node)
+        .chain(node.items().iter().flat_map(|it| outline(it, depth)))
+        .chain(members.flat_map(|it| outline(&it.node, depth.saturating_sub(1))))
         .collect()
 }
 
@@ -101,8 +105,17 @@ fn read_service(root: &Node, file: &SourceFile, context: Context) -> Vec<QueueMo
     let [provider, functions, resources, constructs] = ["provider", "functions", "resources", "constructs"]
         .map(|name| {
             let empty = Node { value: Value::Map(Vec::new()), span: root.span };
-            merged(variables.resolve(root.get(name).unwrap_or(&empty), 0))
+            variables.resolve(root.get(name).unwrap_or(&empty), 0)
         });
+    if variables.is_too_deep {
+        let sections = [(&functions, 1), (&constructs, 1), (&resources, 2)];
+        let mut parts = sections.into_iter().flat_map(|(section, depth)| outline(section, depth));
+        if let Some(part) = parts.find(|it| is_variable(it)) {
+            context.sources.exceed(ErrorKind::ReferenceLimit, part.span);
+        }
+    }
+    let [provider, functions, resources, constructs] =
+        [provider, functions, resources, constructs].map(merged);
     let mut template = Template::new(&resources, variables.origins, context);
     let provider = template.resolve(&provider);
     template.find_dlqs(&provider, false);
@@ -114,6 +127,10 @@ fn read_service(root: &Node, file: &SourceFile, context: Context) -> Vec<QueueMo
         lift::add(&mut template, construct, &functions, &provider);
     }
     template.models()
+}
+
+fn is_variable(node: &Node) -> bool {
+    matches!(&node.value, Value::Text(text) if text.starts_with("${") && text.ends_with('}'))
 }
 
 /// Merges a section that is a list of parts, in which later ones take precedence. Any other section is returned unchanged.

@@ -17,6 +17,8 @@ pub(super) struct Variables<'a> {
     /// The included files that are a part of this service, and are not deployed by themselves.
     pub(super) parts: Vec<FileId>,
     pub(super) origins: Origins,
+    /// Whether a variable was left unresolved because its references are circular, or nested too deeply.
+    pub(super) is_too_deep: bool,
 }
 
 /// Why a source has no value.
@@ -53,6 +55,7 @@ impl<'a> Variables<'a> {
             included: BTreeMap::new(),
             parts: Vec::new(),
             origins: Origins::default(),
+            is_too_deep: false,
         }
     }
 
@@ -95,6 +98,7 @@ impl<'a> Variables<'a> {
 
     fn variable(&mut self, expression: &str, span: Span, depth: u32) -> Option<Node> {
         if depth > DEEPEST {
+            self.is_too_deep = true;
             return None;
         }
         let (first, fallback) = split_outer(expression, ',').unzip();
@@ -176,6 +180,7 @@ impl<'a> Variables<'a> {
             let child = node.get(key).or_else(|| node.items().get(key.parse::<usize>().ok()?));
             return self.look_up(child.ok_or(Missing::Unset)?, rest, depth + 1);
         }
+        self.is_too_deep |= depth > DEEPEST;
         if depth > DEEPEST || !self.origins.may_expand(node) {
             return Err(Missing::Unknown);
         }

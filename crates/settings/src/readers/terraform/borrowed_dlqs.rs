@@ -40,7 +40,7 @@ fn may_borrow(file: &SourceFile) -> bool {
 
 fn add_project(project: &[&SourceFile], context: Context, shared: &mut SharedDlqs) {
     let (Some(first), Ok(modules)) = (project.first(), files::load(project)) else { return };
-    let (mut resources, trace, _) =
+    let configuration::Expansion { mut resources, trace, .. } =
         configuration::expand(&modules, &files::directory(first), budget(project), context);
     remote::add_resources(&mut resources);
     let (stack, _) = stack::build(&resources, trace.alternatives, &context);

@@ -2,9 +2,11 @@
 
 use super::files::{self, Module};
 use super::resource::{Arguments, FUNCTION, Guard, MAPPING, QUEUE, Resource, Site, names_dlq};
+use super::variable_files::{self, Override};
 use crate::Caveat;
-use crate::aws::{MAX_INPUTS, RETENTION, TIMEOUT, VISIBILITY, is_setting};
-use crate::caveat::{PARAMETER_DEFAULT, TFVARS_VALUE};
+use crate::aws::{RETENTION, TIMEOUT, VISIBILITY, is_new_input, is_setting};
+use crate::caveat::{OVERRIDDEN_VARIABLE, PARAMETER_DEFAULT, TFVARS_VALUE};
+use crate::error::{ErrorKind, MAX_NESTING};
 use crate::expression::{
     Bindings, Evaluator, Expression, Scope, Trace, entries, integer, is_unknown, member, string, unknown,
 };
@@ -15,14 +17,8 @@ use crate::tree::{Member, Node, Value};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A larger `count` is treated as unknown.
-const MAX_COUNT: usize = 1024;
-
 /// The base cost of one instance, charged to the evaluation budget.
 const INSTANCE_COST: usize = 16;
-
-/// Modules that are nested deeper than this are treated as remote.
-const MAX_MODULE_DEPTH: usize = 16;
 
 /// One instance of a module.
 struct Frame<'a> {
@@ -31,6 +27,13 @@ struct Frame<'a> {
     /// Empty, or the address of the call and a dot.
     prefix: String,
     call: Option<Instance<'a>>,
+}
+
+impl Frame<'_> {
+    /// This module and those that call it, up to the root.
+    fn callers(&self) -> impl Iterator<Item = &Self> {
+        std::iter::successors(Some(self), |it| it.call.as_ref().map(|it| &*it.frame))
+    }
 }
 
 /// One instance of a block.
@@ -52,10 +55,16 @@ struct Assumed(Vec<Rc<Caveat>>);
 impl Assumed {
     fn extend(&mut self, other: &Assumed) {
         for caveat in &other.0 {
-            if self.0.len() < MAX_INPUTS && self.0.iter().all(|it| it.subject != caveat.subject) {
+            if is_new_input(self.0.iter().map(Rc::as_ref), caveat) {
                 self.0.push(Rc::clone(caveat));
             }
         }
+    }
+
+    /// Only the variables that a variable file overrides.
+    fn overridden(mut self) -> Self {
+        self.0.retain(|it| it.id == OVERRIDDEN_VARIABLE.id);
+        self
     }
 
     fn caveats(&self) -> Vec<Caveat> {
@@ -74,16 +83,35 @@ struct Configuration<'a> {
     assumed: Assumed,
     /// The variables that turn off an event source mapping.
     absent_consumers: Assumed,
+    switches: Vec<Switch>,
+    limit: Option<(ErrorKind, Span)>,
 }
 
-/// Returns every block instance under a root module (except calls of local modules), the evaluation's trace, and caveats
-/// for the variables that turn off an event source mapping.
+/// An overridden variable that decides whether a block which the rules read has instances.
+pub(super) struct Switch {
+    pub(super) variable: String,
+    pub(super) address: String,
+    pub(super) span: Span,
+}
+
+/// A root module with its local modules expanded.
+pub(super) struct Expansion<'a> {
+    /// Every block instance, except calls of local modules.
+    pub(super) resources: Vec<Resource<'a>>,
+    pub(super) trace: Trace,
+    /// The variables that turn off an event source mapping.
+    pub(super) absent_consumers: Vec<Caveat>,
+    pub(super) switches: Vec<Switch>,
+    /// The limit that cut the expansion short, and the root module's block that reached it.
+    pub(super) limit: Option<(ErrorKind, Span)>,
+}
+
 pub(super) fn expand<'a>(
     modules: &'a BTreeMap<String, Module>,
     root: &str,
     budget: usize,
     context: Context<'a>,
-) -> (Vec<Resource<'a>>, Trace, Vec<Caveat>) {
+) -> Expansion<'a> {
     let trace = Trace { budget, ..Trace::default() };
     let mut configuration = Configuration {
         context,
@@ -93,6 +121,8 @@ pub(super) fn expand<'a>(
         trace,
         assumed: Assumed::default(),
         absent_consumers: Assumed::default(),
+        switches: Vec::new(),
+        limit: None,
     };
     let mut instances = Vec::new();
     if let Some((directory, module)) = modules.get_key_value(root) {
@@ -101,15 +131,15 @@ pub(super) fn expand<'a>(
             &mut instances,
         );
     }
-    // Queues and functions come first, so that unrelated resources cannot exhaust the budget.
-    let (first, rest): (Vec<_>, Vec<_>) = instances
+    let resources = instances
         .iter()
-        .partition(|it| super::RELEVANT.iter().any(|prefix| kind(it.block).starts_with(prefix)));
-    let resources = first.into_iter().chain(rest).map(|it| configuration.resource(it)).collect();
-    (resources, configuration.trace, configuration.absent_consumers.caveats())
+        .map_while(|it| configuration.limit.is_none().then(|| configuration.resource(it)))
+        .collect();
+    let Configuration { trace, absent_consumers, switches, limit, .. } = configuration;
+    Expansion { resources, trace, absent_consumers: absent_consumers.caveats(), switches, limit }
 }
 
-fn kind(block: &Block) -> &str {
+pub(super) fn kind(block: &Block) -> &str {
     block.labels.first().filter(|_| block.kind == "resource").unwrap_or(&block.kind)
 }
 
@@ -123,10 +153,37 @@ impl<'a> Configuration<'a> {
     fn collect(&mut self, frame: &Rc<Frame<'a>>, all: &mut Vec<Instance<'a>>) {
         for (name, block) in &frame.module.blocks {
             for instance in self.instantiate(frame, name, block).0 {
+                if self.limit.is_some() {
+                    return;
+                }
                 match self.callee(&instance) {
                     Some(callee) => self.collect(&callee, all),
                     None => all.push(instance),
                 }
+            }
+        }
+    }
+
+    /// Records the first limit that is exceeded.
+    fn exceed(&mut self, limit: ErrorKind, frame: &Frame, block: &Block) {
+        let outermost = frame.callers().filter_map(|it| it.call.as_ref()).last().map_or(block, |it| it.block);
+        self.limit.get_or_insert((limit, outermost.span));
+    }
+
+    fn check_budget(&mut self, frame: &Frame, block: &Block) {
+        if self.trace.budget == 0 {
+            self.exceed(ErrorKind::ExpansionLimit, frame, block);
+        }
+    }
+
+    /// Records the overridden variables among those that decide whether a block has instances.
+    fn add_switches(&mut self, frame: &Frame, block: &Block, address: &str, assumed: Assumed) {
+        for caveat in assumed.overridden().0 {
+            if self.switches.iter().all(|it| it.variable != caveat.subject)
+                && variable_files::affects_queues(block, frame.directory, self.modules, self.context.sources)
+            {
+                let (variable, address) = (caveat.subject.clone(), address.to_owned());
+                self.switches.push(Switch { variable, address, span: block.span });
             }
         }
     }
@@ -138,6 +195,14 @@ impl<'a> Configuration<'a> {
         if kind(block) == MAPPING && values.get("enabled").and_then(Node::truth) == Some(false) {
             self.absent_consumers.extend(&assumed);
         }
+        if block.kind == "module" {
+            for attribute in variable_files::MODULE_SWITCHES.iter().filter_map(|it| block.body.attribute(it))
+            {
+                let (_, assumed) = self.track(|it| it.evaluate(frame, bindings, attribute));
+                self.add_switches(frame, block, address, assumed);
+            }
+        }
+        self.check_budget(frame, block);
         let call = frame.call.as_ref().map(|it| it.block);
         Resource {
             kind: kind(block),
@@ -157,10 +222,12 @@ impl<'a> Configuration<'a> {
     }
 
     /// Evaluates an argument or nested block. The variables that it uses are recorded only if the rules read that argument.
-    fn argument<T>(&mut self, name: &str, evaluate: impl FnOnce(&mut Self) -> T) -> T {
+    fn argument<T>(&mut self, block: &Block, name: &str, evaluate: impl FnOnce(&mut Self) -> T) -> T {
         let (value, assumed) = self.track(evaluate);
         if !assumed.0.is_empty() && is_setting(name) {
             self.assumed.extend(&assumed);
+        } else if variable_files::is_wiring(block, name) {
+            self.assumed.extend(&assumed.overridden());
         }
         value
     }
@@ -183,22 +250,24 @@ impl<'a> Configuration<'a> {
     }
 
     /// The module that an instance calls, if it is among the files and does not call itself.
-    fn callee(&self, call: &Instance<'a>) -> Option<Rc<Frame<'a>>> {
+    fn callee(&mut self, call: &Instance<'a>) -> Option<Rc<Frame<'a>>> {
         let source = files::source(call.block, |it| self.context.sources.text(it));
         let path = files::resolve(call.frame.directory, source)
             .filter(|_| call.block.kind == "module" && self.trace.budget > 0)?;
         let (directory, module) = self.modules.get_key_value(&path)?;
-        let callers = std::iter::successors(Some(&call.frame), |it| it.call.as_ref().map(|it| &it.frame));
-        let is_finite =
-            callers.enumerate().all(|(depth, it)| it.directory != path && depth < MAX_MODULE_DEPTH);
-        is_finite.then(|| {
-            Rc::new(Frame {
-                directory,
-                module,
-                prefix: format!("{}.", call.address),
-                call: Some(call.clone()),
-            })
-        })
+        if call.frame.callers().any(|it| it.directory == path) {
+            return None;
+        }
+        if call.frame.callers().count() > MAX_NESTING {
+            self.exceed(ErrorKind::NestingLimit, &call.frame, call.block);
+            return None;
+        }
+        Some(Rc::new(Frame {
+            directory,
+            module,
+            prefix: format!("{}.", call.address),
+            call: Some(call.clone()),
+        }))
     }
 
     /// The instances of a block, and the value of a reference to it.
@@ -212,6 +281,7 @@ impl<'a> Configuration<'a> {
         let attributes = ["count", "for_each"].map(|it| block.body.attribute(it));
         let ([count, each], mut assumed) =
             self.track(|this| attributes.map(|it| Some(this.evaluate(frame, &Vec::new(), it?))));
+        self.add_switches(frame, block, &address, assumed.clone());
         let mut guards = Vec::new();
         if let Some(call) = &frame.call {
             assumed.extend(&call.assumed);
@@ -237,8 +307,11 @@ impl<'a> Configuration<'a> {
             });
             unknown(address, span)
         };
-        let count =
-            count.and_then(|it| usize::try_from(it.thousandths()? / 1000).ok()).filter(|it| *it <= MAX_COUNT);
+        let cost = INSTANCE_COST + block.body.attributes.len();
+        // One more instance than the budget allows is enough to exhaust it.
+        let affordable = self.trace.budget / cost + 1;
+        let count = count.and_then(|it| it.thousandths().filter(|it| *it >= 0));
+        let count = count.map(|it| usize::try_from(it / 1000).map_or(affordable, |it| it.min(affordable)));
         let value = if let Some(count) = count {
             let items = (0..count).map(|index| {
                 let key = Node { value: integer(index), span };
@@ -263,8 +336,8 @@ impl<'a> Configuration<'a> {
             self.absent_consumers.extend(&assumed);
         }
         self.assumed.extend(&assumed);
-        self.trace.budget =
-            self.trace.budget.saturating_sub(instances.len() * (INSTANCE_COST + block.body.attributes.len()));
+        self.trace.budget = self.trace.budget.saturating_sub(instances.len() * cost);
+        self.check_budget(frame, block);
         (instances, Node { value, span })
     }
 
@@ -291,20 +364,22 @@ impl<'a> Configuration<'a> {
             .map(|it| Member {
                 name: it.name.clone(),
                 at: it.at,
-                node: self.argument(&it.name, |this| this.evaluate(frame, bindings, it)),
+                node: self.argument(block, &it.name, |this| this.evaluate(frame, bindings, it)),
             })
             .collect();
         let mut nested = BTreeMap::<_, Vec<_>>::new();
         for inner in &block.body.blocks {
             match inner.labels.first().filter(|_| inner.kind == "dynamic") {
                 Some(name) => nested.entry(name).or_default().extend(
-                    self.argument(name, |it| it.dynamic(frame, bindings, name, &inner.body))
+                    self.argument(block, name, |it| it.dynamic(frame, bindings, name, &inner.body))
                         .unwrap_or_default(),
                 ),
-                None => nested
-                    .entry(&inner.kind)
-                    .or_default()
-                    .push(self.argument(&inner.kind, |it| it.object(frame, bindings, inner))),
+                None => {
+                    nested
+                        .entry(&inner.kind)
+                        .or_default()
+                        .push(self.argument(block, &inner.kind, |it| it.object(frame, bindings, inner)));
+                }
             }
         }
         members.extend(
@@ -355,7 +430,10 @@ impl<'a> Configuration<'a> {
         let caveat = if given.is_some() { TFVARS_VALUE } else { PARAMETER_DEFAULT };
         let mut node = given.or_else(|| Some(self.evaluate(frame, &Vec::new(), declared("default")?)))?;
         if frame.call.is_none() {
-            self.assumed.extend(&Assumed(vec![Rc::new(caveat.about(format!("var.{name}")))]));
+            let name = format!("var.{name}");
+            let overridden = frame.module.overrides.contains_key(&name).then_some(OVERRIDDEN_VARIABLE);
+            let caveats = [caveat].into_iter().chain(overridden).map(|it| Rc::new(it.about(&name)));
+            self.assumed.extend(&Assumed(caveats.collect()));
         }
         if let Some(attribute) = declared("type") {
             let constraint = match attribute.json.as_ref().and_then(Node::text) {
@@ -432,6 +510,11 @@ struct Names<'s, 'a> {
 impl Scope for Names<'_, '_> {
     fn look_up(&mut self, root: &str, name: &str, span: Span) -> Rc<Node> {
         let (frame, path) = (self.frame, format!("{root}.{name}"));
+        if frame.module.overrides.get(&path).is_some_and(Override::is_boolean)
+            && let Some(answer) = self.configuration.context.answers.value(&path)
+        {
+            return Rc::new(Node { value: Value::Bool(answer != 0), span });
+        }
         self.configuration.memoize(format!("{}{path}", frame.prefix), span, |configuration| match root {
             "var" => configuration.variable(frame, name),
             "local" => Some(configuration.evaluate(frame, &Vec::new(), frame.module.locals.get(name)?)),

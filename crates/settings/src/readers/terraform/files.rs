@@ -1,6 +1,7 @@
 //! Divides files into modules and root configurations, and parses a module's files into one body.
 
 use super::json_syntax;
+use super::variable_files::Override;
 use crate::collect::CollectTree as _;
 use crate::error::Error;
 use crate::hcl::{self, Block, Body};
@@ -36,12 +37,14 @@ pub(super) fn directory(file: &SourceFile) -> String {
     rootless(file.directory())
 }
 
+pub(super) fn module_directories(sources: &Sources) -> BTreeSet<String> {
+    sources.files().iter().filter(|it| role(it) == Role::Configuration).map(directory).collect_tree()
+}
+
 /// The variable files that Terraform loads only with `-var-file`, because of their name or their directory.
 pub(crate) fn unused_variable_files(sources: &Sources) -> impl Iterator<Item = &SourceFile> {
-    let files = || sources.files().iter();
-    let modules: BTreeSet<_> =
-        files().filter(|it| role(it) == Role::Configuration).map(directory).collect_tree();
-    files().filter(move |file| match role(file) {
+    let modules = module_directories(sources);
+    sources.files().iter().filter(move |file| match role(file) {
         Role::OptionalVariables => true,
         Role::Variables | Role::AutoVariables => !modules.contains(&directory(file)),
         _ => false,
@@ -98,9 +101,9 @@ pub(super) fn projects(files: Vec<&SourceFile>) -> Vec<Vec<&SourceFile>> {
     projects
 }
 
-fn parse(file: &SourceFile) -> Result<Body, Error> {
+pub(super) fn parse(file: &SourceFile) -> Result<Body, Error> {
     let is_json = file.text().trim_start().starts_with('{');
-    let has_variables = matches!(role(file), Role::Variables | Role::AutoVariables);
+    let has_variables = matches!(role(file), Role::Variables | Role::AutoVariables | Role::OptionalVariables);
     if is_json { json_syntax::read(file, has_variables) } else { hcl::read(file) }
         .map_err(|it| it.in_file(file))
 }
@@ -115,6 +118,8 @@ pub(super) struct Module {
     pub(super) locals: BTreeMap<String, hcl::Attribute>,
     /// The values of the variable files that Terraform loads automatically.
     pub(super) inputs: BTreeMap<String, hcl::Attribute>,
+    /// The variables, as `var.NAME`, to which any other variable file gives another value. Only a root module has them.
+    pub(super) overrides: BTreeMap<String, Override>,
 }
 
 impl Module {

@@ -9,16 +9,20 @@ mod remote;
 mod resource;
 mod show;
 mod stack;
+mod variable_files;
 
 pub(crate) use borrowed_dlqs::find as find_shared_dlqs;
 pub(crate) use files::unused_variable_files;
+pub(crate) use variable_files::VariableFiles;
 
 use super::{Context, Reader, Scope};
 use crate::aws::Inputs;
 use crate::error::Error;
 use crate::model::QueueModel;
+use crate::relevance::mentions_queue;
 use crate::source::SourceFile;
 use crate::tree::Node;
+use configuration::{Expansion, Switch};
 use std::collections::BTreeMap;
 
 /// How many values an evaluation may create, in addition to one per byte of input.
@@ -47,12 +51,17 @@ fn read(files: &[&SourceFile], context: &Context) -> Result<Vec<QueueModel>, Err
     if !modules.values().any(|module| RELEVANT.iter().any(|it| module.blocks_of(it).next().is_some())) {
         return Ok(Vec::new());
     }
-    let budget = budget(files);
     let root = files::directory(first);
-    let found = models(&modules, &root, budget, context);
+    if let Some(module) = modules.get_mut(&root) {
+        module.overrides = variable_files::overrides(module, &root, context.sources);
+    }
+    let (mut found, mut switches) = models(&modules, &root, files, context);
     // A reusable module may create its queues only from a collection that a caller passes.
     if found.is_empty() && modules.get_mut(&root).is_some_and(|it| it.require_collections(context.sources)) {
-        return Ok(models(&modules, &root, budget, context));
+        (found, switches) = models(&modules, &root, files, context);
+    }
+    if let Some(module) = modules.get(&root) {
+        variable_files::ask(&mut found, &switches, &module.overrides);
     }
     Ok(found)
 }
@@ -61,18 +70,31 @@ fn budget(files: &[&SourceFile]) -> usize {
     BUDGET + files.iter().map(|it| it.text().len()).sum::<usize>()
 }
 
+/// Whether a file may declare a queue or a function, if only by calling a remote module.
+fn may_have_queue(file: &SourceFile) -> bool {
+    let words = ["queue", "lambda", "function_name", "event_source_arn", "message_retention_seconds"];
+    mentions_queue(&file.name, file.text()) || words.iter().any(|it| file.text().contains(it))
+}
+
 fn models(
     modules: &BTreeMap<String, files::Module>,
     root: &str,
-    budget: usize,
+    files: &[&SourceFile],
     context: &Context,
-) -> Vec<QueueModel> {
-    let (mut resources, trace, absent_consumers) = configuration::expand(modules, root, budget, *context);
+) -> (Vec<QueueModel>, Vec<Switch>) {
+    let Expansion { mut resources, trace, absent_consumers, switches, limit } =
+        configuration::expand(modules, root, budget(files), *context);
+    if let Some((limit, span)) = limit {
+        if files.iter().copied().any(may_have_queue) {
+            context.sources.exceed(limit, span);
+        }
+        return (Vec::new(), Vec::new());
+    }
     let shared = fixes::shared_definitions(&resources, trace.operands);
     remote::add_resources(&mut resources);
     let (mut stack, origins) = stack::build(&resources, trace.alternatives, context);
     if !absent_consumers.is_empty() {
         stack.inputs.add(Inputs::ANY_CONSUMER, absent_consumers);
     }
-    stack.models_with(context, Some(&fixes::Fixes { sources: context.sources, origins, shared }))
+    (stack.models_with(context, Some(&fixes::Fixes { sources: context.sources, origins, shared })), switches)
 }

@@ -156,7 +156,7 @@ impl<'a> Plan<'a> {
             }
         }
         found.dedup();
-        found.pop().filter(|_| found.is_empty())
+        found.pop().filter(|_| found.is_empty() && pending.is_empty())
     }
 }
 
