@@ -1,9 +1,10 @@
-// Loads a learner's JavaScript and serves a runtime of `codecheck`. The CLI prepends the loader (compileModule) and built-ins.js (becomeWorker).
+// Loads a learner's JavaScript and serves a runtime of `codecheck`.
+// The CLI prepends the loader (compileModule), built-ins.js (becomeWorker) and neighbors.js (Neighbors).
 // The first line of standard input is the JSON array [runtime, source, seemsTyped, isHandler], because a Windows command line is too short.
 import { createHash } from 'node:crypto';
-import { realpathSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import Module from 'node:module';
-import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
+import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { compileFunction } from 'node:vm';
@@ -32,14 +33,14 @@ process.on('uncaughtException', (error) => {
 const addEventListener = (_type, listener) => process.on('unhandledRejection', (reason) => listener({ reason }));
 
 /**
- * Adds `process` to the modules whose imports are bound in each load, so that `import { pid }` follows the worker.
+ * Adds two built-ins to the modules whose imports are bound in each load, so that `import { pid }` and `{ threadId }` follow the worker.
  * @param {{ names: RegExp, get(name: string): object } | undefined} modules
  */
-function withProcess(modules) {
-  const ownName = /^(node:)?process$/;
+function withIdentities(modules) {
+  const ownName = /^(node:)?(process|worker_threads)$/;
   return {
     names: modules ? new RegExp(`${ownName.source}|${modules.names.source}`) : ownName,
-    get: (/** @type {string} */ name) => (ownName.test(name) ? process : modules.get(name)),
+    get: (/** @type {string} */ name) => (ownName.test(name) ? Module.createRequire(path)(name) : modules.get(name)),
   };
 }
 
@@ -61,20 +62,22 @@ function replaceInstalled(modules) {
   Module.register(`data:text/javascript,${encodeURIComponent(hook)}`);
 }
 
-/** The learner's files that the checked one imports. Node.js loads each only once, so all workers share its variables. */
-function watchImports() {
-  /** @type {Set<string>} */
-  const files = new Set();
-  const directory = realpathSync(dirname(path));
-  const { _resolveFilename: resolveFilename } = Module;
-  Module._resolveFilename = (name, parent, ...rest) => {
-    const found = resolveFilename(name, parent, ...rest);
-    const parts = relative(directory, found).split(sep);
-    const isLearnersCode = isAbsolute(found) && !parts.includes('node_modules') && !found.endsWith('.json');
-    if (parent?.filename === path && isLearnersCode) files.add(parts.join('/'));
-    return found;
+/**
+ * Makes each load start a copy of the learner's other files, and each of its functions use that copy.
+ * @param {() => Promise<Record<string, unknown>>} evaluate
+ * @param {Neighbors} neighbors
+ */
+function withOwnCopy(evaluate, neighbors) {
+  return async () => {
+    const resume = await neighbors.restart();
+    const inCopy =
+      (handler) =>
+      (...args) => {
+        resume();
+        return handler(...args);
+      };
+    return Object.fromEntries(Object.entries(await evaluate()).map(([name, it]) => [name, typeof it === 'function' ? inCopy(it) : it]));
   };
-  return files;
 }
 
 /** @param {[runtime: string, source: string, seemsTyped: boolean, isHandler: boolean]} job */
@@ -82,18 +85,16 @@ async function start([runtime, source, seemsTyped, isHandler]) {
   const body = `'use strict';${runtime.replace(/^export /gm, '')}\nreturn { createRuntime, modules: typeof modules === 'object' ? modules : undefined };`;
   const { createRuntime, modules } = compileFunction(body, ['addEventListener'], { filename: 'dlq-lab-runtime' })(addEventListener);
   if (modules) replaceInstalled(modules);
-  const imported = watchImports();
-  const evaluate = await compileModule(path, source, { modules: withProcess(modules), seemsTyped });
+  const simulated = withIdentities(modules);
+  const neighbors = isHandler ? new Neighbors(path, simulated) : undefined;
+  const compiled = await compileModule(path, source, { modules: simulated, neighbors, seemsTyped });
+  const evaluate = neighbors ? withOwnCopy(compiled, neighbors) : compiled;
   const load = (globals = {}) => {
     Object.assign(globalThis, globals);
     return evaluate();
   };
   const sha256 = (/** @type {Uint8Array} */ bytes) => createHash('sha256').update(bytes).digest();
-  const answer = createRuntime(load, lineOf, sha256, becomeWorker);
-  return async (/** @type {string} */ line) => {
-    const reply = await answer(line);
-    return isHandler && imported.size > 0 ? JSON.stringify({ ...JSON.parse(reply), uncheckedFiles: [...imported] }) : reply;
-  };
+  return createRuntime(load, lineOf, sha256, becomeWorker);
 }
 
 let reply;

@@ -1,10 +1,12 @@
-// Makes Node.js's own randomness, clocks, timers, process ID and host name follow the handler runtime's simulation.
+// Makes Node.js's own randomness, clocks, timers, process ID, thread ID and host name follow the handler runtime's simulation.
 import nodeCrypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import { performance as realPerformance } from 'node:perf_hooks';
+import callbackTimers from 'node:timers';
 import timers from 'node:timers/promises';
 import { promisify } from 'node:util';
+import threads from 'node:worker_threads';
 
 // The handler runtime simulates Web Crypto's randomness. As in the page, these two draw from it.
 nodeCrypto.randomUUID = () => globalThis.crypto.randomUUID();
@@ -21,10 +23,16 @@ function hrtime([seconds, rest] = [0, 0]) {
 }
 realPerformance.now = now;
 process.uptime = () => now() / 1000;
+os.uptime = process.uptime;
 process.hrtime = Object.assign(hrtime, { bigint: nanoseconds });
 const realTimeout = globalThis.setTimeout;
 const realWait = timers.setTimeout;
 timers.setTimeout = (...args) => (globalThis.setTimeout === realTimeout ? realWait : promisify(globalThis.setTimeout))(...args);
+timers.scheduler.wait = (ms, options) => timers.setTimeout(ms, undefined, options);
+for (const name of ['setTimeout', 'setInterval', 'clearTimeout', 'clearInterval']) {
+  callbackTimers[name] = (...args) => globalThis[name](...args);
+}
+callbackTimers.setTimeout[promisify.custom] = timers.setTimeout;
 
 let hostname = os.hostname();
 os.hostname = () => hostname;
@@ -39,6 +47,7 @@ const FIRST_PARENT_PID = 6_000_000;
 export function becomeWorker(worker) {
   hostname = `worker-${worker}`;
   Object.assign(process.env, { HOSTNAME: hostname, COMPUTERNAME: hostname });
+  threads.threadId = worker;
   // One is read-only, and the other has a native getter.
   delete process.pid;
   delete process.ppid;

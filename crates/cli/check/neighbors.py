@@ -4,6 +4,7 @@ An import can be slow, so a worker imports each file once. When the worker resta
 back to what they held after the import. Installed packages are never reloaded.
 """
 
+import os
 import sys
 from ast import literal_eval
 from collections import deque
@@ -145,7 +146,8 @@ class Neighbors:
         """`main` is the checked module, which is in `directory`. `importing` wraps the run of each other file."""
         self.main = main
         self.importing = importing
-        self.installed = {Path(entry).resolve() for entry in sys.path} - {Path(directory)}
+        own = [directory, *os.environ.get("PYTHONPATH", "").split(os.pathsep)]
+        self.installed = {Path(entry).resolve() for entry in sys.path} - {Path(entry).resolve() for entry in own}
         self.names: set[str] = set()
         self.workers: dict[tuple[int, bool], Worker] = {}
         self.current = Worker()

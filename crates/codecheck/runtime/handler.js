@@ -8,7 +8,7 @@
  * @typedef {{ kind: string, message?: string, name?: string, statement?: string, line?: ReturnType<LineOf>, limit?: number }} Problem
  * @typedef {{ call: Call, due: number, resolve(value: unknown): void, reject(error: Error): void }} Waiting
  * @typedef {(error: unknown) => number | null | undefined} LineOf
- * @typedef {() => Record<string, unknown>} Load
+ * @typedef {() => Record<string, unknown> | Promise<Record<string, unknown>>} Load
  * @typedef {{ name: string, missing: string, prepare?(replay: Replay): void, deliver(handler: Function, replay: Replay): unknown }} Contract
  */
 
@@ -22,6 +22,9 @@ const EPOCH = Date.UTC(2030, 0, 1);
 const CALL_DURATION_MS = 10;
 /** In an endless outage, so that a loop reaches its deadline however briefly it sleeps. */
 const SLOW_CALL_DURATION_MS = 1_000;
+/** The last calls of an endless outage take a day each, so that a loop also reaches a distant deadline. */
+const LAST_CALLS = 100;
+const DAY_MS = 86_400_000;
 
 /** The seed of the first delivery, whose worker is also the one that stays alive. */
 const FIRST_WORKER = 1;
@@ -241,7 +244,7 @@ export class Replay {
     try {
       const contract = /** @type {Contract} */ (contracts[this.request.contract ?? 'api']);
       contract.prepare?.(this);
-      const handler = load()[contract.name];
+      const handler = (await load())[contract.name];
       loaded = true;
       if (typeof handler === 'function') await contract.deliver(handler, this);
       else this.problem = { kind: contract.missing };
@@ -275,8 +278,7 @@ export class Replay {
     }
     this.waiting.delete(index);
     this.guesser?.learn(waiting.call, outcome);
-    const isSlow = this.completed++ >= (this.request.endlessFrom ?? Infinity) && waiting.call.op !== 'sleep';
-    this.now = Math.max(this.now + (isSlow ? SLOW_CALL_DURATION_MS : CALL_DURATION_MS), waiting.due);
+    this.now = Math.max(this.now + this.duration(this.completed++, waiting.call), waiting.due);
     if (status === 'ok') waiting.resolve(value);
     else if (status === 'timeout') waiting.reject(new TimeoutError(`${waiting.call.op} timed out`));
     else if (status === 'refused') waiting.reject(new IdempotencyError('this key was first used with other arguments'));
@@ -284,6 +286,13 @@ export class Replay {
       const message = `TypeError: add needs row ${waiting.call.key} to hold a 32-bit integer`;
       this.problem = { kind: 'exception', message, line: this.lines[index] };
     }
+  }
+
+  /** The least time that a call takes. @param {number} position How many completed before it. @param {Call} call */
+  duration(position, { op }) {
+    const { endlessFrom = Infinity, maxCalls } = this.request;
+    if (op === 'sleep' || position < endlessFrom) return CALL_DURATION_MS;
+    return this.calls.length <= maxCalls - LAST_CALLS ? SLOW_CALL_DURATION_MS : DAY_MS;
   }
 
   /** @param {Call} call @returns {Promise<unknown>} */

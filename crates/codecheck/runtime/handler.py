@@ -4,13 +4,16 @@ This is the counterpart of handler.js. A Python handler is synchronous, so it ca
 its recorded outcome, and the first call without one unwinds the handler with a `Suspension`.
 """
 
+import _thread
 import datetime
 import math
 import os
 import platform
 import random
+import signal
 import socket
 import sys
+import threading
 import time
 import uuid
 from _thread import get_ident
@@ -35,6 +38,9 @@ EPOCH = 1_893_456_000_000
 CALL_DURATION_MS = 10
 # In an endless outage, so that a loop reaches its deadline however briefly it sleeps.
 SLOW_CALL_DURATION_MS = 1_000
+# The last calls of an endless outage take a day each, so that a loop also reaches a distant deadline.
+LAST_CALLS = 100
+DAY_MS = 86_400_000
 # Cleanup code makes a few calls while a suspension unwinds it. More than this is a loop that catches everything.
 MAX_IGNORED_CALLS = 8
 # The seed of the first delivery, whose worker is also the one that stays alive.
@@ -42,6 +48,7 @@ FIRST_WORKER = 1
 # Above every real process ID, so that code which signals itself cannot reach another process.
 FIRST_PID = 5_000_000
 FIRST_PARENT_PID = 6_000_000
+FIRST_THREAD_ID = 7_000_000
 
 
 class Instance(NamedTuple):
@@ -304,12 +311,7 @@ class Replay:
         self.lines.append(self.line())
         self.calls.append(call)
         status, *value = self.result_of(index, call)
-        if op == "sleep":
-            self.now += max(CALL_DURATION_MS, call["amount"])
-        else:
-            self.now += (
-                SLOW_CALL_DURATION_MS if index >= self.request.get("endlessFrom", math.inf) else CALL_DURATION_MS
-            )
+        self.now += self.duration(index, call)
         if status == "timeout":
             raise TimeoutError(f"{op} timed out")
         if status == "refused":
@@ -317,6 +319,13 @@ class Replay:
         if status == "not_an_integer":
             self.misuse(f"add needs row {call['key']} to hold a 32-bit integer")
         return value[0] if value else None
+
+    def duration(self, index: int, call: Json) -> int:
+        if call["op"] == "sleep":
+            return max(CALL_DURATION_MS, int(call["amount"]))
+        if index < self.request.get("endlessFrom", math.inf):
+            return CALL_DURATION_MS
+        return SLOW_CALL_DURATION_MS if index < self.request["maxCalls"] - LAST_CALLS else DAY_MS
 
     def result_of(self, index: int, call: Json) -> list[Any]:
         """A call's status and value. Suspends the handler if they are not known."""
@@ -750,6 +759,32 @@ def look_up(replay: Replay, real: Function, host: object, *args: object, **kwarg
     return real(address_of(replay.worker) if host == host_name(replay.worker) else host, *args, **kwargs)
 
 
+def thread_id(replay: Replay, real: Function) -> object:
+    """`threading` itself keeps the real ID, by which it finds the current thread."""
+    return real() if sys._getframe(2).f_globals is vars(threading) else FIRST_THREAD_ID + replay.worker
+
+
+def thread_attribute(name: str, simulated: Callable[[int], object]) -> Override:
+    """Replaces a property of the handler's own thread with a value for its worker."""
+    real = getattr(threading.Thread, name)
+
+    def either(thread: threading.Thread) -> object:
+        replay = running()
+        return simulated(replay.worker) if replay and thread is threading.current_thread() else real.fget(thread)
+
+    return threading.Thread, name, property(either, real.fset)
+
+
+def times_of(replay: Replay, _real: Function) -> object:
+    seconds = (replay.now - EPOCH) / 1000
+    return os.times_result((seconds, 0.0, 0.0, 0.0, seconds))
+
+
+def refuse_timer(replay: Replay, *_: object) -> NoReturn:
+    """A real timer would never fire in a replay, so what the code does at its deadline would go unchecked."""
+    replay.misuse("a real timer cannot be checked: compare time.monotonic() with a deadline")
+
+
 def salted_hash(value: object, /) -> int:
     """The hash of a string, and of whatever holds one, differs between processes. It is neither a key nor an order."""
     replay = running()
@@ -800,9 +835,17 @@ def simulations() -> Iterator[Override]:
     def seed(value: object) -> object:
         return random.getrandbits(64) if value is None else value
 
-    for name, start in (("time", 0), ("monotonic", EPOCH), ("perf_counter", EPOCH), ("process_time", EPOCH)):
-        yield simulate(time, name, lambda replay, _, start=start: (replay.now - start) / 1000)
-        yield simulate(time, f"{name}_ns", lambda replay, _, start=start: (replay.now - start) * 1_000_000)
+    def if_present(owner: object, name: str, simulated: Function) -> list[Override]:
+        return [simulate(owner, name, simulated)] if hasattr(owner, name) else []
+
+    for name in ("time", "clock_gettime", "monotonic", "perf_counter", "process_time", "thread_time"):
+        start = 0 if name in ("time", "clock_gettime") else EPOCH
+        yield from if_present(time, name, lambda replay, *_, start=start: (replay.now - start) / 1000)
+        yield from if_present(time, f"{name}_ns", lambda replay, *_, start=start: (replay.now - start) * 1_000_000)
+    yield from if_present(os, "times", times_of)
+    yield simulate(threading.Timer, "start", refuse_timer)
+    for name in ("alarm", "setitimer"):
+        yield from if_present(signal, name, refuse_timer)
     for name in ("gmtime", "localtime", "ctime"):
         yield simulate(time, name, lambda _, real, seconds=None: real(time.time() if seconds is None else seconds))
     yield simulate(time, "asctime", lambda _, real, moment=None: real(moment or time.localtime()))
@@ -816,8 +859,7 @@ def simulations() -> Iterator[Override]:
     yield simulate(random, "seed", lambda _, real, a=None, version=2: real(seed(a), version))
     yield simulate(random.Random, "seed", lambda _, real, self, a=None, version=2: real(self, seed(a), version))
     for name in ("uuid1", "uuid6", "uuid7"):
-        if hasattr(uuid, name):
-            yield simulate(uuid, name, lambda *_, **__: uuid.uuid4())
+        yield from if_present(uuid, name, lambda *_, **__: uuid.uuid4())
     yield simulate(os, "getpid", lambda replay, _: FIRST_PID + replay.worker)
     yield simulate(os, "getppid", lambda replay, _: FIRST_PARENT_PID + replay.worker)
     yield simulate(socket, "gethostname", lambda replay, _: host_name(replay.worker))
@@ -827,8 +869,15 @@ def simulations() -> Iterator[Override]:
     yield simulate(socket, "getaddrinfo", look_up)
     yield simulate(platform, "uname", platform_of)
     yield simulate(uuid, "getnode", lambda replay, _: replay.worker)
-    if hasattr(os, "uname"):
-        yield simulate(os, "uname", uname_of)
+    yield from if_present(os, "uname", uname_of)
+    for owner in (threading, _thread):
+        for name in ("get_ident", "get_native_id"):
+            yield from if_present(owner, name, thread_id)
+    for name in ("ident", "native_id"):
+        if hasattr(threading.Thread, name):
+            yield thread_attribute(name, lambda worker: FIRST_THREAD_ID + worker)
+    yield thread_attribute("name", lambda worker: f"Thread-{worker}")
+    yield simulate(threading.Thread, "__repr__", lambda _, __, thread: f"<Thread({thread.name}, {thread.ident})>")
 
 
 OVERRIDES = list(simulations())

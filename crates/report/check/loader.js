@@ -1,4 +1,5 @@
 /** @typedef {{ names: RegExp, get(name: string): object }} Modules Simulated modules, which replace installed ones. */
+/** @typedef {{ modules?: Modules, neighbors?: Neighbors }} Imports With `neighbors`, each load also reloads the learner's other files. */
 
 /**
  * Runs a script and returns its lifecycle functions, whether it exports them or only declares them.
@@ -18,9 +19,9 @@ export async function loadFunctions(filename, bodyHash) {
  * Removes TypeScript's types. Every line keeps its number.
  * @param {string} filename
  * @param {string} text
+ * @param {typeof import('node:module')} nodeModule
  */
-async function stripTypes(filename, text) {
-  const { stripTypeScriptTypes } = await import('node:module');
+function stripTypes(filename, text, { stripTypeScriptTypes }) {
   const { emitWarning } = process;
   try {
     if (!stripTypeScriptTypes) throw new Error('TypeScript needs Node.js 22.13 or later');
@@ -39,16 +40,17 @@ async function stripTypes(filename, text) {
  * Compiles a file that may have types, whatever its extension.
  * @param {string} filename An absolute path.
  * @param {string} text
- * @param {{ modules?: Modules, seemsTyped?: boolean }} options `seemsTyped` decides whose syntax error is reported.
+ * @param {Imports & { seemsTyped?: boolean }} options `seemsTyped` decides whose syntax error is reported.
  */
-async function compileModule(filename, text, { modules, seemsTyped = false } = {}) {
-  if (/\.[cm]?ts$/i.test(filename)) return compileJavaScript(filename, await stripTypes(filename, text), modules);
+async function compileModule(filename, text, { seemsTyped = false, ...imports } = {}) {
+  const strip = async () => stripTypes(filename, text, await import('node:module'));
+  if (/\.[cm]?ts$/i.test(filename)) return compileJavaScript(filename, await strip(), imports);
   try {
-    return await compileJavaScript(filename, text, modules);
+    return await compileJavaScript(filename, text, imports);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    const stripped = await stripTypes(filename, text).catch((cause) => Promise.reject(seemsTyped ? cause : error));
-    return compileJavaScript(filename, stripped, modules);
+    const stripped = await strip().catch((cause) => Promise.reject(seemsTyped ? cause : error));
+    return compileJavaScript(filename, stripped, imports);
   }
 }
 
@@ -68,10 +70,10 @@ function bindingsOf(clause) {
  * Node.js evaluates an ES module only once and hides what it does not export, so the module syntax is rewritten.
  * @param {string} filename An absolute path.
  * @param {string} text
- * @param {Modules | undefined} modules
- * @returns {Promise<() => Record<string, Function | undefined>>}
+ * @param {Imports} imports
+ * @returns {Promise<() => Record<string, Function | undefined>>} With `neighbors`, that function is asynchronous.
  */
-async function compileJavaScript(filename, text, modules) {
+async function compileJavaScript(filename, text, { modules, neighbors }) {
   const [vm, { createRequire, isBuiltin }, { pathToFileURL }, { dirname }] = await Promise.all([
     import('node:vm'),
     import('node:module'),
@@ -89,6 +91,8 @@ async function compileJavaScript(filename, text, modules) {
   const scope = { require, __filename: filename, __dirname: meta.dirname, __dlqMeta: meta };
   const reexports = {};
   const simulatedImports = [];
+  const reloaded = [];
+  const liveScope = {};
   for (const { keyword, clause, specifier, attributes, line } of links) {
     if (modules?.names.test(specifier)) {
       const bindings = bindingsOf(clause);
@@ -101,14 +105,23 @@ async function compileJavaScript(filename, text, modules) {
       simulatedImports.push(vm.compileFunction('bindAll();', [], { filename, lineOffset: line - 1, contextExtensions: [{ bindAll }] }));
       continue;
     }
+    const fail = (error) => {
+      const failure = new Error(`Cannot import ${specifier}: ${String(error).split('\n')[0]}`);
+      throw Object.assign(failure, { stack: `${filename}:${line}` });
+    };
     try {
       const resolved = isBuiltin(specifier) ? specifier : pathToFileURL(require.resolve(specifier)).href;
       const locals = keyword === 'import' ? (clause.match(/[\w$]+(?=\s*(?:[,}]|$))/g) ?? []) : [];
       const link = `${keyword} ${clause && `${clause} from`} ${JSON.stringify(resolved)} ${attributes}; export { ${locals} };`;
-      Object.assign(keyword === 'import' ? scope : reexports, await import(`data:text/javascript,${encodeURIComponent(link)}`));
+      if (neighbors?.locate(specifier, filename)) {
+        await neighbors.prepareImport(specifier, filename);
+        reloaded.push({ keyword, link, fail });
+        for (const local of locals) Object.defineProperty(liveScope, local, { get: () => neighbors.namespace(link)[local] });
+      } else {
+        Object.assign(keyword === 'import' ? scope : reexports, await import(`data:text/javascript,${encodeURIComponent(link)}`));
+      }
     } catch (error) {
-      const failure = new Error(`Cannot import ${specifier}: ${String(error).split('\n')[0]}`);
-      throw Object.assign(failure, { stack: `${filename}:${line}` });
+      fail(error);
     }
   }
 
@@ -116,8 +129,9 @@ async function compileJavaScript(filename, text, modules) {
   const members = names.map((name) => `${name}: typeof ${name} === 'function' ? ${name} : undefined`);
   // The inner function lets the source declare its own `require` or `module`.
   const body = `return function () { 'use strict';${source}\n;return { ${members} }; };`;
-  const bind = vm.compileFunction(body, ['module', 'exports', '__dlqExports', ...Object.keys(scope)], { filename });
-  return () => {
+  const contextExtensions = reloaded.length > 0 ? [liveScope] : [];
+  const bind = vm.compileFunction(body, ['module', 'exports', '__dlqExports', ...Object.keys(scope)], { filename, contextExtensions });
+  const evaluate = () => {
     for (const runImport of simulatedImports) runImport();
     const getters = {};
     module.exports = {};
@@ -126,6 +140,15 @@ async function compileJavaScript(filename, text, modules) {
     const main = exported.default ?? module.exports?.default ?? module.exports;
     const functions = { ...declared, ...reexports, ...module.exports, ...main, ...exported };
     return { ...functions, handler: functions.handler ?? (typeof main === 'function' ? main : undefined) };
+  };
+  if (!neighbors) return evaluate;
+  await neighbors.prepare(filename, text);
+  return async () => {
+    for (const { keyword, link, fail } of reloaded) {
+      await neighbors.run(link).catch(fail);
+      if (keyword === 'export') Object.assign(reexports, neighbors.namespace(link));
+    }
+    return evaluate();
   };
 }
 

@@ -10,7 +10,9 @@ import { nativeCli } from '../native-cli.ts';
 const root = fileURLToPath(new URL('../../code', import.meta.url));
 const pattern = process.env['DLQ_LAB_PARITY'];
 const FOLDERS = ['handlers', 'judge/correct', 'judge/wrong', 'judge/beyond-bounds'];
-const SAMPLE = new RegExp(pattern ?? 'export|commonjs|node-imports|set-order|lookup-catch|deadline|pid|logs-worker|statement-name');
+const SAMPLE = new RegExp(
+  pattern ?? 'export|commonjs|node-imports|set-order|lookup-catch|deadline|pid|thread-id|logs-worker|statement-name',
+);
 
 const VERDICTS = { passes: 'passed', breaks_invariant: 'failed', differs: 'failed', could_not_check: 'could_not_check' };
 
@@ -50,7 +52,7 @@ test('the page and the CLI give each file the same verdict', async ({ page }, te
   const withVerdict = (verdict: string, kind: RegExp) => names.filter((name) => kind.test(name)).map((name) => [name, verdict]);
   const known = [
     ...withVerdict('passed', /export|commonjs|node-imports|utf-16|874|logs-worker/),
-    ...withVerdict('failed', /set-order|lookup-catch|deadline|pid/),
+    ...withVerdict('failed', /set-order|lookup-catch|deadline|pid|thread-id/),
     ...withVerdict('could_not_check', /statement-name|no-bom/),
   ];
   expect(inCli).toMatchObject(Object.fromEntries(known));

@@ -34,28 +34,100 @@ fn the_bounds_describe_the_run() {
     );
 }
 
+const PYTHON: &str = include_str!("../../../../tests/code/handlers/ack-order.deadline.py");
+const JAVASCRIPT: &str = include_str!("../../../../tests/code/handlers/ack-order.deadline.js");
+
+/// A minute, an hour and a day.
+const DEADLINES: [u32; 3] = [60, 3_600, 86_400];
+
 #[test]
-fn the_clocks_and_timers_of_node_are_simulated() {
+fn every_clock_of_python_reaches_a_deadline() {
     let project = Project::new();
-    let source = include_str!("../../../../tests/code/handlers/ack-order.deadline.js");
-    for (import, from, to) in [
-        ("", "Date.now()", "process.uptime() * 1000"),
-        ("", "Date.now()", "process.hrtime()[0] * 1000"),
-        ("", "Date.now()", "Number(process.hrtime.bigint() / 1_000_000n)"),
-        ("import { performance as clock } from 'node:perf_hooks';", "Date.now()", "clock.now()"),
-        ("import { setTimeout as wait } from 'node:timers/promises';", "api.sleep", "wait"),
-        ("import { promisify } from 'node:util';", "api.sleep", "promisify(setTimeout)"),
+    let mut clocks = vec![
+        "time.time()",
+        "time.monotonic()",
+        "time.perf_counter_ns() / 1e9",
+        "time.process_time()",
+        "time.thread_time()",
+        "time.mktime(time.localtime())",
+        "datetime.datetime.now().timestamp()",
+        "datetime.datetime.today().timestamp()",
+        "timeit.default_timer()",
+        "os.times().elapsed",
+        "api.now() / 1000",
+    ];
+    if cfg!(unix) {
+        clocks.extend([
+            "time.clock_gettime(time.CLOCK_MONOTONIC)",
+            "time.clock_gettime_ns(time.CLOCK_REALTIME) / 1e9",
+        ]);
+    }
+    for (clock, seconds) in clocks.iter().flat_map(|clock| DEADLINES.map(|it| (clock, it))) {
+        let source = PYTHON.replace("time.time()", clock).replace("+ 15", &format!("+ {seconds}"));
+        let run = project
+            .write("ack-order.py", &format!("import datetime, os, timeit\n{source}"))
+            .check(&["ack-order.py"]);
+        assert!(run.stdout.starts_with("Lost (service outage)"), "{source}\n{}", run.stdout);
+    }
+}
+
+#[test]
+fn every_clock_and_timer_of_node_reaches_a_deadline() {
+    let project = Project::new();
+    let timer = "let isLate; setTimeout(() => (isLate = true), 15_000);";
+    let with_timer = JAVASCRIPT
+        .replace("const giveUp = Date.now() + 15_000;", timer)
+        .replace("Date.now() < giveUp", "!isLate");
+    let reading = |clock| JAVASCRIPT.replace("Date.now()", clock);
+    for (import, source) in [
+        ("", reading("Date.now()")),
+        ("", reading("new Date().getTime()")),
+        ("", reading("performance.now()")),
+        ("", reading("api.now()")),
+        ("", reading("process.uptime() * 1000")),
+        ("", reading("process.hrtime()[0] * 1000")),
+        ("", reading("Number(process.hrtime.bigint() / 1_000_000n)")),
+        ("import { uptime } from 'node:os';", reading("uptime() * 1000")),
+        ("import { performance as clock } from 'node:perf_hooks';", reading("clock.now()")),
+        ("import { setTimeout } from 'node:timers';", with_timer),
+        (
+            "import { setTimeout as wait } from 'node:timers/promises';",
+            JAVASCRIPT.replace("api.sleep", "wait"),
+        ),
+        (
+            "import { scheduler } from 'node:timers/promises';",
+            JAVASCRIPT.replace("api.sleep", "scheduler.wait"),
+        ),
+        ("import { promisify } from 'node:util';", JAVASCRIPT.replace("api.sleep", "promisify(setTimeout)")),
     ] {
-        project.write("ack-order.js", &format!("{import}\n{}", source.replace(from, to)));
-        project.check(&["ack-order.js"]).assert_prints(1, &["Lost (service outage)"]);
+        for seconds in DEADLINES {
+            let source = format!("{import}\n{}", source.replace("15_000", &format!("{seconds}_000")));
+            let run = project.write("ack-order.js", &source).check(&["ack-order.js"]);
+            assert!(run.stdout.starts_with("Lost ("), "{source}\n{}", run.stdout);
+        }
+    }
+}
+
+#[test]
+fn a_python_deadline_on_a_real_timer_is_not_checked() {
+    let project = Project::new();
+    let mut timers = vec!["timer = threading.Timer(3600, late.set); timer.daemon = True; timer.start()"];
+    if cfg!(unix) {
+        timers.push("signal.signal(signal.SIGALRM, lambda *_: late.set()); signal.alarm(3600)");
+    }
+    for timer in timers {
+        let source = PYTHON
+            .replace("give_up = time.time() + 15", &format!("late = threading.Event(); {timer}"))
+            .replace("time.time() < give_up", "not late.is_set()");
+        project.write("ack-order.py", &format!("import signal, threading\n{source}"));
+        project.check(&["ack-order.py"]).assert_prints(2, &["Compare time.monotonic() with a deadline"]);
     }
 }
 
 #[test]
 fn a_process_that_ends_in_that_run_keeps_its_pass() {
     let project = Project::new();
-    let source = include_str!("../../../../tests/code/handlers/ack-order.deadline.py");
-    let exits = source.replace(
+    let exits = PYTHON.replace(
         "    api.broker.ack()",
         "    else:\n        __import__('os')._exit(1)\n    api.broker.ack()",
     );

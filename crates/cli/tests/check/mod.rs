@@ -8,6 +8,7 @@ mod journey;
 mod judges;
 mod mutants;
 mod neighbors;
+mod neighbors_javascript;
 mod pasted;
 mod sql;
 mod sql_clients;

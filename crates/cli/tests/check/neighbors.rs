@@ -1,8 +1,9 @@
-//! A handler's other files: each Python worker has its own, and a report names those that Node.js cannot reload.
+//! A Python handler's other files, of which each worker has its own.
 
 use super::Project;
 use serde_json::{Value, json};
 use std::fs::read_to_string;
+use std::process::Command;
 
 const HANDLER: &str = "def handler(msg, api):\n    id = msg.body['refundId']\n    ";
 const PAY_WITH_KEY: &str = "api.payments.refund(msg.body, key=key_for(id)); api.broker.ack()";
@@ -113,24 +114,11 @@ fn a_correct_handler_passes_with_few_reloads_and_none_of_an_installed_package() 
 }
 
 #[test]
-fn a_report_names_the_javascript_files_whose_variables_were_not_checked() {
+fn a_file_on_pythonpath_is_reloaded() {
     let project = Project::new();
-    let key_for = "(id) => (made[id] ??= crypto.randomUUID())";
-    project.write("keys.mjs", &format!("const made = {{}}; export const keyFor = {key_for};"));
-    project.write("lib/keys.cjs", &format!("const made = {{}}; exports.keyFor = {key_for};"));
-    project.write("node_modules/keys/index.js", "exports.keyFor = String;").write("config.json", "{}");
-    let check = |import: &str, key: &str, flags: &[&str]| {
-        let pay = format!("await api.payments.refund(msg.body, {{ key: {key} }}); await api.broker.ack();");
-        project.write("ack-order.js", &format!("{import}\nasync function handler(msg, api) {{ {pay} }}"));
-        project.check(&[&["ack-order.js"], flags].concat())
-    };
-    let (import, key) = ("import { keyFor } from './keys.mjs';", "keyFor(msg.body.refundId)");
-    let note = "The variables in keys.mjs were not checked";
-    check(import, key, &[]).assert_prints(0, &[note]);
-    check(import, key, &["--trust"]).assert_prints(0, &[note]);
-    check(import, "keyFor(msg.id)", &[]).assert_prints(1, &[note]);
-    let report = check("const { keyFor } = require('./lib/keys.cjs');", key, &["--json"]).json(0);
-    assert_eq!(report["unchecked_files"], json!(["lib/keys.cjs"]));
-    let others = "import 'node:os'; import { keyFor } from 'keys'; require('./config.json');";
-    assert_eq!(check(others, key, &["--json"]).json(0).get("unchecked_files"), None);
+    project.write("lib/keys.py", RANDOM_KEYS);
+    project.write("ack-order.py", &format!("from keys import key_for\n{HANDLER}{PAY_WITH_KEY}"));
+    let mut command = Command::new(env!("CARGO_BIN_EXE_dlq-lab"));
+    command.args(["check", "--timeout=120", "ack-order.py"]).current_dir(&project.0).env("PYTHONPATH", "lib");
+    assert!(command.output().unwrap().stdout.starts_with(b"Duplicated ("));
 }

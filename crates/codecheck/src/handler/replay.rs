@@ -12,8 +12,9 @@
 //! - `contract` is `"sql"` if the handler gets a database driver instead of the API. Its statements are `sql` calls, each of
 //!   whose outcomes is `"ok"` with a [`Response`], even for an error. Once the delivery is over,
 //!   the reply also has `clients`, which says what became of each client of the pool.
-//! - `endlessFrom` is the first outcome of an endless outage. From there on, a call to a service takes a second. After the
-//!   last outcome, the runtime goes on for as long as it can guess the next one, and lists those as `guesses`.
+//! - `endlessFrom` is the first outcome of an endless outage. From there on, a call to a service takes a second, or a day
+//!   if it is among the last 100 of `maxCalls`. After the last outcome, the runtime goes on for as long as it can guess
+//!   the next one, and lists those as `guesses`.
 //!
 //! A reply is `{"calls","pending","lines","thrown"?,"problem"?,"sharesState"?,"guesses"?}`, as in [`Replay`]. An uncaught exception
 //! is one of:
@@ -35,7 +36,6 @@ use super::{HandlerProblem, HandlerThrow, HandlerWorld};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 pub(super) const MAX_CALLS: usize = 40;
@@ -61,9 +61,6 @@ pub(super) struct Replay {
     /// By now, a variable from an earlier delivery has changed the handler's calls.
     #[serde(default, rename = "sharesState")]
     shares_state: bool,
-    /// The learner's other files that the host cannot reload. The CLI's adapter adds them.
-    #[serde(default, rename = "uncheckedFiles")]
-    unchecked_files: Vec<String>,
     #[serde(default)]
     pub(super) clients: Vec<Client>,
     /// The line that reads the `rowcount` of a closed psycopg cursor.
@@ -188,10 +185,6 @@ impl ReplayTree {
 
     pub(super) fn shares_state(&self) -> bool {
         self.replays.iter().any(|replay| replay.shares_state)
-    }
-
-    pub(super) fn unchecked_files(&self) -> BTreeSet<&String> {
-        self.replays.iter().flat_map(|replay| &replay.unchecked_files).collect()
     }
 
     pub(super) fn replay(&self, node: NodeId) -> &Replay {

@@ -147,11 +147,6 @@ impl HandlerCheck {
         self.report.as_ref()
     }
 
-    /// The files whose variables all workers shared, because the host cannot reload them.
-    pub fn unchecked_files(&self) -> Vec<String> {
-        self.tree.unchecked_files().into_iter().cloned().collect()
-    }
-
     fn start_scope(&mut self) {
         self.visited.clear();
         self.frontier.clear();

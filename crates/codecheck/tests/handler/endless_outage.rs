@@ -76,7 +76,7 @@ fn giving_up_after_any_count_or_deadline_loses_the_message_only_with_an_ack() {
     let mut runtimes = Runtimes::start();
     let counts =
         [1, 2, 11, 12, 13, 23, 24, 25, 41, 137, 500].map(|n| [(); 2].map(|()| format!("tries < {n}")));
-    let deadlines = [1, 12, 13, 15, 60, 421, 900].map(|seconds| {
+    let deadlines = [1, 12, 13, 15, 60, 421, 900, 3_600, 86_400, 2_592_000].map(|seconds| {
         [format!("time.monotonic() - start < {seconds}"), format!("Date.now() - start < {seconds}_000")]
     });
     for (index, [python, javascript]) in counts.iter().chain(&deadlines).enumerate() {
@@ -95,6 +95,10 @@ fn a_hold_an_exception_or_a_limit_is_no_finding() {
     let mut runtimes = Runtimes::start();
     for ending in [HOLD, ["undefined_name", "undefinedName;"]] {
         runtimes.expect(Retry { ending, ..FIVE_HUNDRED_TRIES }, "passed");
+    }
+    let day = ["time.monotonic() - start < 86_400", "Date.now() - start < 86_400_000"];
+    for ending in [HOLD, RAISE] {
+        runtimes.expect(Retry { condition: day, ending, ..FIVE_HUNDRED_TRIES }, "passed");
     }
     runtimes.expect(Retry { condition: ["True", "true"], ..FIVE_HUNDRED_TRIES }, "passed");
 }
@@ -137,6 +141,7 @@ fn a_deadline_may_be_a_timer() {
             retry("!isLate")
         ),
         format!("const signal = AbortSignal.timeout(60_000); {}", retry("!signal.aborted")),
+        format!("const signal = AbortSignal.timeout(86_400_000); {}", retry("!signal.aborted")),
     ] {
         let report = json!(node.check(Provider, &handler(&format!("{statements} await broker.ack();"))));
         assert_eq!(verdict(&report), "lost", "{statements}");

@@ -26,8 +26,6 @@ pub struct FileResult {
     pub handler: Option<HandlerReport>,
     /// Why the host refused the file or ended the check. For people, it replaces a lifecycle report's error.
     pub error: Option<FileError>,
-    /// The files that a handler imports, and whose variables all workers shared.
-    pub unchecked_files: Vec<String>,
 }
 
 /// Why a file could not be checked.
@@ -70,8 +68,6 @@ pub(super) enum FileDocument<'a> {
         bounds: Option<&'a HandlerBounds>,
         /// The run that leads to the error, or to a hold that a pass accepts.
         steps: &'a [HandlerStep],
-        #[serde(skip_serializing_if = "<[_]>::is_empty")]
-        unchecked_files: &'a [String],
     },
 }
 
@@ -123,13 +119,6 @@ impl FileResult {
         Some(error)
     }
 
-    /// What a pass does not cover, or why another result may be wrong.
-    pub(super) fn unchecked_files_note(&self, options: Options) -> Option<String> {
-        let has_passed = self.verdict() == Verdict::Passes;
-        (!self.unchecked_files.is_empty())
-            .then(|| HandlerText(options).unchecked_files(&self.unchecked_files, has_passed))
-    }
-
     pub(super) fn painted_verdict(&self, options: Options) -> String {
         let color = match self.verdict() {
             Verdict::Passes => Color::Green,
@@ -166,7 +155,6 @@ impl FileResult {
             counterexamples: self.counterexamples(),
             bounds,
             steps: steps.unwrap_or_default(),
-            unchecked_files: &self.unchecked_files,
         }
     }
 
@@ -185,7 +173,6 @@ impl FileResult {
                 paragraphs.extend(text.paragraphs(report, self.input()));
                 paragraphs.extend((self.task == Some("agent-tool")).then(|| text.agent_note(report)));
             }
-            paragraphs.extend(self.unchecked_files_note(options).map(|it| options.paint(Color::Yellow, &it)));
             if let (Some("inbox-sql"), Some(language), Some(error)) =
                 (self.task, self.language, self.explained_error(options))
             {

@@ -143,11 +143,6 @@ impl HandlerText {
         self.message(key, &[])
     }
 
-    pub(super) fn unchecked_files(&self, files: &[String], has_passed: bool) -> String {
-        let key = if has_passed { "unchecked_files.passed" } else { "unchecked_files.not_passed" };
-        self.message(key, &[("files", &self.0.display(&files.join(", ")))])
-    }
-
     /// What an SQL handler gets. Code that was written for another program often has to change in several places.
     pub(super) fn sql_setting(&self, error_code: &str, language: SourceLanguage) -> Option<String> {
         let may_not_fit =

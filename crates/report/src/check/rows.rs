@@ -96,9 +96,7 @@ impl Reason {
                 it.field.to_owned(),
                 options.display(&format!("{}: {} ≠ {}", it.field, it.actual, it.expected)),
             ),
-            (Verdict::Passes, ..) => {
-                (String::new(), result.unchecked_files_note(options).unwrap_or_default())
-            }
+            (Verdict::Passes, ..) => (String::new(), String::new()),
             _ => {
                 let error = result.explained_error(options).unwrap_or_default();
                 let text = format!("{} {}", error.message, options.display(&error.detail)).trim().to_owned();

@@ -16,10 +16,15 @@ use std::time::Duration;
 const PYTHON_ADAPTER: &str = include_str!("../../../check/adapter.py");
 const PYTHON_NEIGHBORS: &str = include_str!("../../../check/neighbors.py");
 const JAVASCRIPT_BUILT_INS: &str = include_str!("../../../check/built-ins.js");
+const JAVASCRIPT_NEIGHBORS: &str = include_str!("../../../check/neighbors.js");
 const JAVASCRIPT_ADAPTER: &str = include_str!("../../../check/adapter.js");
 
 /// Runs the next argument without the working directory in `sys.path`, where a file could shadow the adapter's imports.
 const PYTHON_BOOTSTRAP: &str = "import sys; sys.path = [it for it in sys.path if it]; exec(sys.argv.pop(1))";
+
+/// neighbors.js needs the ES modules of `node:vm`.
+const NODE_FLAGS: [&str; 3] =
+    ["--experimental-vm-modules", "--disable-warning=ExperimentalWarning", "--input-type=module"];
 
 const MAX_SOURCE_BYTES: usize = 16 * MIB;
 
@@ -98,8 +103,9 @@ impl Program {
                 owned(&["-B", "-u", "-Xutf8", "-c", PYTHON_BOOTSTRAP, PYTHON_ADAPTER, path, &seconds, "-"]),
             )
         } else {
-            let module = [JAVASCRIPT_LOADER, JAVASCRIPT_BUILT_INS, JAVASCRIPT_ADAPTER].concat();
-            (&["node"], owned(&["--input-type=module", "--eval", &module, "--", path]))
+            let module =
+                [JAVASCRIPT_LOADER, JAVASCRIPT_BUILT_INS, JAVASCRIPT_NEIGHBORS, JAVASCRIPT_ADAPTER].concat();
+            (&["node"], owned(&[&NODE_FLAGS[..], &["--eval", &module, "--", path]].concat()))
         };
         file.bytes = context.read(Some(path), MAX_SOURCE_BYTES, 0)?.bytes;
         let source = &unwrapped_source(&text_of(path, &file.bytes)?, language);

@@ -117,7 +117,6 @@ impl<'a> Runner<'a> {
         }
         if file.error.is_none() {
             file.handler = check.report().cloned();
-            file.unchecked_files = check.unchecked_files();
         }
         // Standard error is a separate pipe, so its last lines may still be on their way.
         drop(self.child.wait(GRACE));
