@@ -25,6 +25,10 @@ extern "C" {
     fn is_terminal(this: &NodeHost, descriptor: u8) -> bool;
     #[wasm_bindgen(method)]
     fn progress(this: &NodeHost, message: Option<&str>);
+    #[wasm_bindgen(method, js_name = deferInterrupts)]
+    fn defer_interrupts(this: &NodeHost, is_deferred: bool);
+    #[wasm_bindgen(method, js_name = isInterrupted)]
+    fn is_interrupted(this: &NodeHost) -> bool;
     #[wasm_bindgen(method)]
     fn env(this: &NodeHost, name: &str) -> Option<String>;
     #[wasm_bindgen(method, js_name = zoneOffsets)]
@@ -39,6 +43,8 @@ extern "C" {
     fn canonicalize(this: &NodeHost, path: &str) -> Result<String, SystemError>;
     #[wasm_bindgen(method, catch, js_name = writeFile)]
     fn write_file(this: &NodeHost, path: &str, bytes: &[u8]) -> Result<(), SystemError>;
+    #[wasm_bindgen(method, catch, js_name = writePrivateFile)]
+    fn write_private_file(this: &NodeHost, path: &str, bytes: &[u8]) -> Result<(), SystemError>;
     #[wasm_bindgen(method, catch, js_name = createDirAll)]
     fn create_dir_all(this: &NodeHost, path: &str) -> Result<(), SystemError>;
     #[wasm_bindgen(method, catch)]
@@ -125,6 +131,14 @@ impl Host for HostAdapter {
         self.0.progress(message);
     }
 
+    fn defer_interrupts(&self, is_deferred: bool) {
+        self.0.defer_interrupts(is_deferred);
+    }
+
+    fn is_interrupted(&self) -> bool {
+        self.0.is_interrupted()
+    }
+
     fn env(&self, name: &str) -> Option<String> {
         self.0.env(name)
     }
@@ -158,6 +172,10 @@ impl Host for HostAdapter {
 
     fn write_file(&self, path: &str, bytes: &[u8]) -> io::Result<()> {
         Ok(self.0.write_file(path, bytes)?)
+    }
+
+    fn write_private_file(&self, path: &str, bytes: &[u8]) -> io::Result<()> {
+        Ok(self.0.write_private_file(path, bytes)?)
     }
 
     fn create_dir_all(&self, path: &str) -> io::Result<()> {

@@ -160,7 +160,7 @@ const TABLE: &[(&str, Expected)] = &[
     ),
     (
         "check cli/code/ack-order.unawaited.js --timeout 60 --json",
-        Json(1, "unchecked_files counterexamples[].unawaited_line"),
+        Json(1, "counterexamples[].unawaited_line"),
     ),
     (
         "check grades/inbox.db-in-transaction.py --timeout 60 --json",

@@ -75,6 +75,7 @@ pub use read::warning::{MessageWarning, WarningCode};
 pub use scanner::Input;
 pub use summary::copies::BlockingCopies;
 pub use summary::differences::{CountedValue, Differences, DifferingField, Subgroup};
+pub use summary::error_text::ErrorTexts;
 pub use summary::grouping::GroupValue;
 pub use summary::held::{BlockedGroup, FirstDeletion};
 pub use summary::overview::{MessageGroup, Notice, OpenQuestion, Outcome, Overview};

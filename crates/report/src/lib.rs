@@ -4,7 +4,8 @@
 //!
 //! # Decisions
 //!
-//! - **Text and Markdown are for people**, and are redacted unless [`Options::redact`] is off. IDs in JSON and CSV stay exact.
+//! - **Text and Markdown are for people**, and are redacted unless [`Options::redact`] is off. So is every report of the cron
+//!   analyzer and the config checker. Triage's JSON and the IDs in its CSV stay exact.
 //! - **Any format may be printed to a terminal**, so each escapes control characters in users' text.
 //! - **Messages are JSON files**, one per language, so the page can import them too.
 

@@ -1,7 +1,7 @@
 //! Markdown building blocks in which users' text stays text.
 
-use crate::printable;
 use crate::text::{escape, is_unsafe};
+use crate::{Options, printable};
 
 /// An inline code span that `text` cannot end. Use it for users' values: links and mentions are inert in it.
 pub fn code(text: &str) -> String {
@@ -22,6 +22,21 @@ pub fn code_block(language: &str, text: &str) -> String {
 fn fence(text: &str, min_length: usize) -> String {
     let longest = text.split(|it| it != '`').map(str::len).max().unwrap_or(0);
     "`".repeat(min_length.max(longest + 1))
+}
+
+/// A finished document whose users' values are code spans, redacted if enabled. A match cannot end a span, a cell or a line.
+pub fn redacted(document: &str, options: &Options) -> String {
+    let mut redacted = String::with_capacity(document.len());
+    for piece in document.split_inclusive(['`', '\n']) {
+        let text = piece.trim_end_matches(['`', '\n']);
+        if text.contains(r"\|") {
+            redacted += &options.redacted(&text.replace(r"\|", "|")).replace('|', r"\|");
+        } else {
+            redacted += &options.redacted(text);
+        }
+        redacted += &piece[text.len()..];
+    }
+    redacted
 }
 
 /// Prose with its inline markup escaped.

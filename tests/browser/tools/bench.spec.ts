@@ -65,7 +65,7 @@ test('a new user drops the three incident files, reaches 170 and downloads the p
       ?.sort(),
   );
   expect(Buffer.from(plan['redrive-plan/redrive.py'] ?? []).toString()).toBe(script.toString());
-  expect(Object.keys(plan)).toEqual(expect.arrayContaining(['redrive-plan/plan.json', 'redrive-plan/incident.md']));
+  expect(Object.keys(plan)).toEqual(expect.arrayContaining(['plan.json', 'incident.md', '.gitignore'].map((it) => `redrive-plan/${it}`)));
 
   const terms = (await download(page, words.files.saveTerms)).toString();
   await drop(page, incident);

@@ -118,3 +118,33 @@ test('the npm command walks a project and fixes it', () => {
   expect(npm('--fix')).toMatchObject({ stdout: expect.stringContaining('Checked 1 queue '), status: 0 });
   expect(fs.readFileSync(`${cwd}/infra/queues.tf`, 'utf8')).toBe(queues.replace('var.visibility', '1800'));
 });
+
+test('the npm command writes a private plan, stops at Ctrl+C, and finishes the plan when it is run again', async () => {
+  const cwd = test.info().outputPath('incident');
+  const [pipe, inputs] = [`${cwd}/plan/bodies/000003.bin`, fileURLToPath(new URL('../../intake/incident', import.meta.url))];
+  const evidence = ['--join', `${inputs}/consumer-log.csv`, '--join', `${inputs}/provider.csv`];
+  const args = [terminal, ...triage, `${inputs}/export.json`, ...evidence, '--terms', `${inputs}/terms.json`, '--plan', 'plan'];
+  // The command reads an earlier body before it replaces it, so a named pipe there stops it at a known place.
+  fs.mkdirSync(`${cwd}/plan/bodies`, { recursive: true });
+  fs.writeFileSync(`${cwd}/plan/.gitignore`, '*\n');
+  spawnSync('mkfifo', [pipe]);
+  const acknowledge = 'data:text/javascript,process.on("SIGINT", () => setImmediate(() => console.log("received")))';
+  const child = spawn(process.execPath, ['--import', acknowledge, ...args], { cwd });
+  const writer = await fs.promises.open(pipe, 'w');
+  child.kill('SIGINT');
+  await once(child.stdout, 'data');
+  await writer.close();
+  expect(await Promise.all([text(child.stderr), once(child, 'exit')])).toEqual([expect.stringContaining('but no plan yet'), [130, null]]);
+  expect(fs.readdirSync(`${cwd}/plan/bodies`).filter((name) => !name.endsWith('.bin'))).toEqual([]);
+
+  expect(spawnSync(process.execPath, args, { cwd, encoding: 'utf8', maxBuffer: 1 << 28 }).stderr).toContain('170 to redrive');
+  for (const file of [pipe, `${cwd}/plan/plan.json`]) expect(fs.statSync(file).mode & 0o077, file).toBe(0);
+});
+
+test('Ctrl+C ends the npm command at once while it only reads', async () => {
+  const child = spawn(process.execPath, [terminal, ...triage]);
+  // The write completes only when the command is reading.
+  await new Promise((resolve) => child.stdin.write(largeExport, resolve));
+  child.kill('SIGINT');
+  expect(await once(child, 'exit')).toEqual([null, 'SIGINT']);
+});

@@ -1,4 +1,4 @@
-// A wrong solution of the `ack-order` exercise: it does not await the refund. It imports a file, which is not checked.
+// A wrong solution of the `ack-order` exercise: it does not await the refund.
 import { refundKey } from './keys.mjs';
 
 export async function handler(msg, { payments, broker }) {

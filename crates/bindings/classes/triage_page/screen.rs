@@ -164,7 +164,7 @@ impl TriageScreen {
         let terms = TERMS.into_iter().map(|name| (name, analysis.terms().values(name).join(",")));
         let rules = analysis.terms().rules().iter().map(|rule| RuleView {
             selector: rule.selector().clone(),
-            label: options.display(&report::triage::describe_selector(rule.selector(), &options)),
+            label: options.display(&report::triage::describe_selector(analysis, rule.selector(), &options)),
             statements: rule.statements().map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
         });
         let notices = report::triage::notices(analysis, &options).into_iter();

@@ -123,6 +123,14 @@ impl<'a> Context<'a> {
         }
     }
 
+    /// Runs `work` with Ctrl+C deferred. It should check [`Host::is_interrupted`] wherever it can safely stop.
+    pub(super) fn deferring_interrupts<T>(&self, work: impl FnOnce() -> T) -> T {
+        self.host.defer_interrupts(true);
+        let result = work();
+        self.host.defer_interrupts(false);
+        result
+    }
+
     /// Writes text to standard error as it is.
     pub(super) fn eprint(&self, text: &str) {
         self.host.progress(None);

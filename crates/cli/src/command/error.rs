@@ -6,6 +6,9 @@ use scanner::Input;
 use std::fmt::Display;
 use std::io::{self, ErrorKind};
 
+/// The code of the error with which a command stops after Ctrl+C.
+pub(super) const INTERRUPTED: &str = "interrupted";
+
 /// Printed as `dlq-lab: CODE: MESSAGE`.
 #[derive(Debug)]
 pub(super) struct Error {

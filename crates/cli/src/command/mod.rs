@@ -53,6 +53,8 @@ enum Status {
     Findings = 1,
     /// The arguments or the input could not be read, or the output could not be written.
     Error = 2,
+    /// Ctrl+C stopped the command while it wrote files. A shell reports the same status for any interrupted program.
+    Interrupted = 130,
 }
 
 impl Status {
@@ -81,6 +83,6 @@ pub fn execute_with_commit(arguments: &[String], host: &dyn Host, commit: &str) 
     host.progress(None);
     result.unwrap_or_else(|error| {
         context.report(&error);
-        Status::Error
+        if error.code() == error::INTERRUPTED { Status::Interrupted } else { Status::Error }
     }) as u8
 }

@@ -42,7 +42,7 @@ pub enum FileKind {
 
 /// Streams, files, time and processes.
 ///
-/// Only [`now`](Host::now) and [`write`](Host::write) are required. The others default to "nothing" or to
+/// Only [`now`](Host::now) and [`write`](Host::write) are required. The others default to "nothing", to another method or to
 /// [`io::ErrorKind::Unsupported`], so a new capability does not break an existing host.
 #[expect(unused_variables, reason = "the default methods name their parameters for the documentation")]
 pub trait Host {
@@ -62,6 +62,14 @@ pub trait Host {
 
     /// Shows one line of progress if standard error is a terminal. `None` clears it.
     fn progress(&self, message: Option<&str>) {}
+
+    /// While interrupts are deferred, Ctrl+C does not end the process. It only sets [`is_interrupted`](Host::is_interrupted).
+    fn defer_interrupts(&self, is_deferred: bool) {}
+
+    /// Whether Ctrl+C was pressed while interrupts were deferred.
+    fn is_interrupted(&self) -> bool {
+        false
+    }
 
     /// The value of an environment variable.
     fn env(&self, name: &str) -> Option<String> {
@@ -113,6 +121,19 @@ pub trait Host {
     /// If the path is not a regular file or its directory is not writable. The file is then unchanged.
     fn write_file(&self, path: &str, bytes: &[u8]) -> io::Result<()> {
         unsupported()
+    }
+
+    /// Like [`write_file`](Host::write_file), but only the user can read the file, and any parent directory that it has to create.
+    ///
+    /// The default is for a host without permissions.
+    ///
+    /// # Errors
+    /// As [`write_file`](Host::write_file) and [`create_dir_all`](Host::create_dir_all).
+    fn write_private_file(&self, path: &str, bytes: &[u8]) -> io::Result<()> {
+        if let Some((parent, _)) = path.rsplit_once('/') {
+            self.create_dir_all(parent)?;
+        }
+        self.write_file(path, bytes)
     }
 
     /// Creates a directory and its parents, unless they exist.

@@ -9,10 +9,14 @@ const ALL_STATED: &str = "--who operator --source ticket --dead --approved --fix
 #[test]
 fn the_first_output_has_each_call_and_its_outcome() {
     for (file, outcomes, phrases) in [
-        ("redrives/openai-agents-repeat-items.json", &["timed_out", "succeeded"][..], &["epeats call 1"][..]),
+        (
+            "redrives/openai-agents-repeat-items.json",
+            &["timed_out", "has_result"][..],
+            &["epeats call 1"][..],
+        ),
         (
             "redrives/langgraph-paidagain-state.json",
-            &["succeeded", "awaiting_approval"],
+            &["has_result", "awaiting_approval"],
             &["epeats call 1", "ID field: body.order_id"],
         ),
         ("redrives/openai-agents-rejected-state.json", &["rejected"], &["Gate 2"]),
@@ -54,4 +58,17 @@ fn a_given_hash_is_not_asked_for_again() {
     let report =
         Run::new("regressions", &format!("langgraph-timeout-state.json {ALL_STATED} --json"), &[]).json();
     assert!(report["decision"]["gates"][6]["holds"].is_boolean(), "{}", report["decision"]);
+}
+
+#[test]
+fn a_declined_payment_has_a_result_and_stays_held() {
+    let file = "regressions/openai-declined.json";
+    let run = Run::new("", &format!("{file} {ALL_STATED}"), &[]);
+    run.assert_prints(1, &["Has a result", ": 0 can be redriven"]);
+    assert!(!run.stdout.contains("Succeeded"), "{}", run.stdout);
+    let report = Run::new("", &format!("{file} {ALL_STATED} --json"), &[]).json();
+    assert_eq!(
+        [&report["tool_calls"][0]["outcome"], &report["letters"][0]["cause"]],
+        ["has_result", "effect_unknown"]
+    );
 }

@@ -12,7 +12,10 @@ mod holds;
 mod incident;
 mod kinds;
 mod ledger;
+mod note_secrets;
 mod operation_ids;
+#[cfg(unix)]
+mod plan_folder;
 mod possible_copies;
 mod regressions;
 mod rule_spelling;

@@ -133,7 +133,7 @@ fn every_output_has_warnings_and_unreadable_records() {
 
 #[test]
 fn reports_show_the_error_message() {
-    for output in ["", "--markdown"] {
+    for output in ["", "--markdown --no-redact"] {
         let run = |files: &str| Run::new("regressions", &format!("{files} {output}"), &[]);
         run("note-error-is-200.json").assert_prints(1, &["Task timed out after"]);
         run("note-error-unknown.json").assert_prints(1, &["carrier answered 503"]);

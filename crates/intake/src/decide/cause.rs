@@ -62,7 +62,6 @@ impl Cause {
             Reason::EffectHappened | Reason::CopyTookEffect | Reason::PartlyDone | Reason::LaterOneDone => {
                 Cause::EffectHappened
             }
-            Reason::HasResult if !is_open => Cause::EffectHappened,
             Reason::ConflictingRows
             | Reason::ConflictingRules
             | Reason::TwoBodies

@@ -47,14 +47,14 @@ pub(crate) fn of_result(result: &Object<'_>) -> (CallOutcome, Option<Found>) {
         }
         Some(outcome) => outcome,
         None if is_flagged(result) || !is_declared_success && reads_as_error(&words) => CallOutcome::Failed,
-        None => CallOutcome::Succeeded,
+        None => CallOutcome::HasResult,
     };
     let error = result
         .found("error")
         .or_else(|| result.object("error")?.found("message"))
         .or(output.filter(|it| !it.value.is_empty()));
     match outcome {
-        CallOutcome::Succeeded => (outcome, None),
+        CallOutcome::HasResult => (outcome, None),
         CallOutcome::Failed if error.as_ref().is_some_and(|it| is_timeout(&it.value)) => {
             (CallOutcome::TimedOut, error)
         }
@@ -91,7 +91,7 @@ fn stated_outcome(result: &Object<'_>) -> Option<CallOutcome> {
     // Pydantic AI.
     if let Some(kind) = result.value("part_kind") {
         return Some(match &*result.value("outcome").unwrap_or(kind) {
-            "success" => CallOutcome::Succeeded,
+            "success" => CallOutcome::HasResult,
             "failed" | "retried" | "retry-prompt" => CallOutcome::Failed,
             "denied" => CallOutcome::Rejected,
             "skipped" => CallOutcome::Cancelled,
@@ -111,7 +111,7 @@ fn stated_outcome(result: &Object<'_>) -> Option<CallOutcome> {
                 }
                 "output-denied" | "tool-output-denied" | "execution-denied" => CallOutcome::Rejected,
                 _ if has(result, &["isError"], &["true"]) => CallOutcome::Failed,
-                _ => CallOutcome::Succeeded,
+                _ => CallOutcome::HasResult,
             },
         );
     }

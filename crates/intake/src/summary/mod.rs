@@ -3,6 +3,7 @@
 pub(crate) mod copies;
 pub(crate) mod set_differences;
 pub(crate) mod differences;
+pub(crate) mod error_text;
 pub(crate) mod grouping;
 pub(crate) mod held;
 mod kinds;

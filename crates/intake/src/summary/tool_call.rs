@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum CallOutcome {
-    /// The tool returned a result that is not an error.
-    Succeeded,
+    /// The tool returned a result that is not an error. It may still be a refusal, such as a declined payment.
+    HasResult,
     /// The tool raised or returned an error.
     Failed,
     /// The caller stopped waiting.

@@ -1,7 +1,7 @@
 //! Tests the parsing of tool calls in dumps from agent frameworks.
 
 use intake::CallOutcome::{
-    Approved, AwaitingApproval, Failed, NoResult, Paused, Rejected, Succeeded, TimedOut,
+    Approved, AwaitingApproval, Failed, HasResult, NoResult, Paused, Rejected, TimedOut,
 };
 use intake::{CallOutcome, Input, Options, ToolCall, analyze};
 use lifecycle::Gate;
@@ -53,7 +53,7 @@ fn a_repeat_after_a_timeout_is_flagged_and_both_calls_are_held() {
     ] {
         let calls = calls(text);
         let flags: Vec<_> = calls.iter().map(|it| (it.outcome, it.repeats, it.unknown_effect)).collect();
-        assert_eq!(flags, [(TimedOut, None, true), (Succeeded, Some(1), false)], "{name}");
+        assert_eq!(flags, [(TimedOut, None, true), (HasResult, Some(1), false)], "{name}");
         assert_eq!(calls[0].arguments.as_deref(), Some(ARGUMENTS), "{name}");
         assert!(fails(text, Gate::KnownEffect), "{name}");
     }
@@ -68,7 +68,7 @@ fn parallel_calls_keep_their_own_results() {
         "openai-agents-parallel-items.json",
         "otel-parallel-console.txt"
     ] {
-        assert_eq!(outcomes(text), [Succeeded, Failed], "{name}");
+        assert_eq!(outcomes(text), [HasResult, Failed], "{name}");
         let second = &calls(text)[1];
         assert_eq!(
             (second.tool.as_deref(), second.repeats, second.error.is_some()),
@@ -123,7 +123,7 @@ fn a_call_may_have_started_unless_the_dump_shows_otherwise() {
 #[test]
 fn an_interrupt_in_an_older_snapshot_is_no_longer_pending() {
     let [(_, text)] = dumps!["langgraph-approved-history.json"];
-    assert_eq!(outcomes(text), [Succeeded]);
+    assert_eq!(outcomes(text), [HasResult]);
     // The history as it is after a crash inside the approved tool.
     let history: Vec<Value> = serde_json::from_str(text).unwrap();
     let mut history: Vec<_> = history.into_iter().skip_while(|it| it["next"][0] != "tools").collect();
@@ -138,7 +138,7 @@ fn a_task_error_belongs_to_the_call_without_a_result() {
     let [(_, text)] = dumps!["langgraph-crash-state.json"];
     let calls = calls(text);
     let errors: Vec<_> = calls.iter().map(|it| (it.outcome, it.error.as_deref())).collect();
-    assert_eq!(errors, [(Succeeded, None), (NoResult, Some("ValueError('card account is closed')"))]);
+    assert_eq!(errors, [(HasResult, None), (NoResult, Some("ValueError('card account is closed')"))]);
     assert_eq!(calls[1].thread.as_deref(), Some("ticket-7"));
 }
 
@@ -152,13 +152,13 @@ fn an_edited_call_has_the_arguments_that_ran() {
 #[test]
 fn a_reused_id_is_a_new_call_but_a_copied_transcript_is_not() {
     let chunk = json!({"messages": [ai_message(), tool_message("success"), ai_message()]});
-    assert_eq!(outcomes(&format!("{chunk}\n{chunk}")), [Succeeded, NoResult]);
+    assert_eq!(outcomes(&format!("{chunk}\n{chunk}")), [HasResult, NoResult]);
 }
 
 #[test]
 fn a_success_outweighs_another_result_of_the_same_call() {
     for [first, second] in [["error", "success"], ["success", "error"]] {
-        assert_eq!(outcomes(&json!([ai_message(), tool_message(first), tool_message(second)])), [Succeeded]);
+        assert_eq!(outcomes(&json!([ai_message(), tool_message(first), tool_message(second)])), [HasResult]);
     }
 }
 
@@ -173,7 +173,7 @@ fn a_tool_span_takes_missing_arguments_from_a_structured_chat_span() {
     let messages = pair("gen_ai.output.messages", list(map(&[pair("parts", list(part))])));
     let tool = json!({"name": "execute_tool refund", "spanId": "1", "attributes": [text("gen_ai.tool.call.id", "c")]});
     let spans = json!([{"name": "chat", "attributes": [messages]}, tool, tool]).to_string();
-    assert_eq!(outcomes(&spans), [Succeeded]);
+    assert_eq!(outcomes(&spans), [HasResult]);
     assert_eq!(calls(&spans)[0].arguments.as_deref(), Some(r#"{"n":1}"#));
 }
 
@@ -183,8 +183,8 @@ fn a_custom_rejection_is_not_a_success_and_its_repeat_is_held() {
     for (output, outcome) in [
         ("Refund denied by finance.", Rejected),
         ("The reviewer did not approve this", Rejected),
-        ("Refunded. The receipt was rejected.", Succeeded),
-        (r#"{"rejected": 0}"#, Succeeded),
+        ("Refunded. The receipt was rejected.", HasResult),
+        (r#"{"rejected": 0}"#, HasResult),
     ] {
         let items =
             json!([call("1"), {"type": "function_call_output", "call_id": "1", "output": output}, call("2")]);
@@ -218,7 +218,7 @@ fn a_success_is_found_wherever_the_dump_stores_it() {
         json!([{"type": "tool-call", "toolCallId": "c", "toolName": "refund", "args": {}, "result": "paid"}]),
         json!([part("tool-input-available"), {"type": "tool-output-available", "toolCallId": "c", "output": {}}]),
     ] {
-        assert_eq!(outcomes(&dump), [Succeeded], "{dump}");
+        assert_eq!(outcomes(&dump), [HasResult], "{dump}");
         assert!(fails(&dump.to_string(), Gate::KnownEffect), "{dump}");
     }
 }

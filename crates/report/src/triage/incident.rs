@@ -3,7 +3,7 @@
 use super::holds::cause_label;
 use super::note::{quote, timestamp, write_list};
 use super::summary::{MAX_GROUPS, abbreviate};
-use super::{Report, describe_selector, tool_calls};
+use super::{Report, tool_calls};
 use crate::markdown;
 use intake::{Cause, Overview, Phrasing, Reason, Row};
 use lifecycle::Gate;
@@ -128,11 +128,12 @@ fn statements(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String
         lines.push(format!("{}: {common}", report.lookup("summary", "all")));
     }
     for (rule, matches) in report.analysis.terms().rules().iter().zip(&overview.rule_matches) {
+        let selector = report.selector(serde_json::to_value(rule.selector())?);
         lines.push(report.format(
             "incident.rule",
             &[
                 ("messages", &report.count(*matches)),
-                ("selector", &quote(report, &describe_selector(rule.selector(), report.options))),
+                ("selector", &quote(report, &selector)),
                 ("statements", &assignments(report, rule.statements())),
             ],
         ));

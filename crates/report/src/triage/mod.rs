@@ -3,6 +3,7 @@
 mod command;
 mod csv;
 mod differences;
+mod error_text;
 mod held;
 mod holds;
 mod incident;
@@ -17,10 +18,10 @@ mod tool_calls;
 pub use command::{Unavailable, body, command};
 pub use holds::{cause_label, shared_reason, why};
 
-use crate::redaction::secret_label;
 use crate::{Catalog, Format, Language, Options, printable};
 use intake::{
-    Analysis, Detail, Differences, Error, Message, MessageGroup, Phrasing, Reason, Row, Selector, System,
+    Analysis, Detail, Differences, Error, ErrorTexts, Message, MessageGroup, Phrasing, Reason, Row, Selector,
+    System,
 };
 use lifecycle::Gate;
 use serde::Serialize;
@@ -44,7 +45,7 @@ pub fn write(
     output: &mut dyn Write,
 ) -> io::Result<()> {
     match format {
-        Format::Text => text::write(&Report { analysis, options }, output),
+        Format::Text => text::write(&Report::new(analysis, options), output),
         _ => write_document(analysis, format, options, output),
     }
 }
@@ -59,7 +60,10 @@ pub fn write_document(
     options: &Options,
     output: &mut dyn Write,
 ) -> io::Result<()> {
-    let report = Report { analysis, options };
+    let mut report = Report::new(analysis, options);
+    if format == Format::Markdown && options.redact {
+        report.error_texts = Some(ErrorTexts::of(analysis));
+    }
     match format {
         Format::Json => json::write(&report, output),
         Format::Csv => csv::write(&report, output),
@@ -101,25 +105,17 @@ pub fn describe_differences(
     differences: &Differences,
     options: &Options,
 ) -> Vec<String> {
-    Report { analysis, options }.differences(differences)
+    Report::new(analysis, options).differences(differences)
 }
 
 /// The name of a group: the values that define it.
 pub fn group_name(analysis: &Analysis<'_>, group: &MessageGroup, options: &Options) -> String {
-    Report { analysis, options }.group_name(group, &|value| options.display(value))
+    Report::new(analysis, options).group_name(group, &|value| options.display(value))
 }
 
-/// A rule's `where` as JSON, without the values of fields that are named like secrets.
-pub fn describe_selector(selector: &Selector, options: &Options) -> String {
-    let mut json = serde_json::to_value(selector).unwrap_or_default();
-    for (path, value) in
-        json.as_object_mut().into_iter().flatten().filter(|(_, it)| options.redact && !it.is_null())
-    {
-        if let Some(label) = secret_label(path, options.language) {
-            *value = label.into();
-        }
-    }
-    json.to_string()
+/// A rule's `where` as JSON for people.
+pub fn describe_selector(analysis: &Analysis<'_>, selector: &Selector, options: &Options) -> String {
+    Report::new(analysis, options).selector(serde_json::to_value(selector).unwrap_or_default())
 }
 
 /// The first `max` characters of a body on one line, redacted by field name and by value.
@@ -129,17 +125,17 @@ pub fn describe_body(message: &Message, options: &Options, max: usize) -> Option
 
 /// The gate that holds a message, and why.
 pub fn explain(analysis: &Analysis<'_>, hold: (Gate, Reason), options: &Options) -> String {
-    Report { analysis, options }.explain(hold, Phrasing::Plain)
+    Report::new(analysis, options).explain(hold, Phrasing::Plain)
 }
 
 /// The sentence for each of the analysis's notices, in their order.
 pub fn notices(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
-    Report { analysis, options }.notices(&|value| options.display(value))
+    Report::new(analysis, options).notices(&|value| options.display(value))
 }
 
 /// When the broker deletes the first held message, and which FIFO message groups held messages block.
 pub fn held_alerts(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
-    Report { analysis, options }.held_alerts(&|value| options.display(value))
+    Report::new(analysis, options).held_alerts(&|value| options.display(value))
 }
 
 /// The lines to show beside output that has no place for them, such as CSV: how the ledger matched, and warnings about the options.
@@ -153,7 +149,7 @@ pub fn remarks(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
 
 /// The [`remarks`], the messages' warnings and the unreadable records, to show beside a [`command()`] or a [`body`].
 pub fn diagnostics(analysis: &Analysis<'_>, options: &Options) -> Vec<String> {
-    let (report, overview) = (Report { analysis, options }, analysis.overview());
+    let (report, overview) = (Report::new(analysis, options), analysis.overview());
     let quote = |value: &str| options.display(value);
     [report.evidence(&overview, &quote), report.warnings(&quote), report.unreadable(&quote)].concat()
 }
@@ -179,9 +175,15 @@ fn decision(stopped: Option<Gate>) -> String {
 struct Report<'a> {
     analysis: &'a Analysis<'a>,
     options: &'a Options,
+    /// Set for a note, which shows only the class of an error.
+    error_texts: Option<ErrorTexts>,
 }
 
-impl Report<'_> {
+impl<'a> Report<'a> {
+    fn new(analysis: &'a Analysis<'a>, options: &'a Options) -> Self {
+        Report { analysis, options, error_texts: None }
+    }
+
     fn rows(&self) -> &[Row] {
         &self.analysis.rows()[self.analysis.selection()]
     }

@@ -65,6 +65,7 @@ fn fields(
     let attempts =
         message.attempts.iter().map(|it| format!("{} ({})", it.value, report.lookup("meaning", it.meaning)));
     let failure = [&message.failure.class, &message.failure.condition, &message.failure.message];
+    let failure = failure.into_iter().flatten().map(|it| quote(report, &report.field("error", &it.value)));
     let source = message
         .source
         .iter()
@@ -87,7 +88,7 @@ fn fields(
         ("deleted", deletion.filter(|it| it.is_past).map(|it| timestamp(it.at))),
         ("waiting", (verdict.waiting > 0).then(|| verdict.waiting.to_string())),
         ("attempts", list(attempts.collect())),
-        ("failure", list(failure.into_iter().flatten().map(|it| quote(report, &it.value)).collect())),
+        ("failure", list(failure.collect())),
         ("source", list(source.collect())),
     ];
     for warning in &message.warnings {

@@ -2,7 +2,6 @@
 
 use super::holds::{cause_label, reason_sentence};
 use super::{Report, ledger_summary};
-use crate::redaction::hide_secret_fields;
 use intake::{Cause, HOLD_COPIES, MessageGroup, Notice, Outcome, Overview, Phrasing, Reason, Row, Spellings};
 use lifecycle::{Gate, REDRIVE_GATES};
 use std::collections::{BTreeMap, BTreeSet};
@@ -69,6 +68,15 @@ impl Report<'_> {
             match (&it.value, &it.no_row_in) {
                 _ if it.is_conflict => parts.push(self.format("summary.conflict", &[("path", &path)])),
                 (_, Some(file)) => parts.push(self.format("summary.no_row", &[("file", &quote(file))])),
+                (Some(value), None) if self.concealed(&it.path, value).is_some() => {
+                    // The number tells apart groups whose errors have one class.
+                    let number = self.analysis.rows()[group.sample].place().number;
+                    let class = quote(&self.field(&it.path, value));
+                    parts.push(self.format(
+                        "summary.error_of",
+                        &[("path", &path), ("class", &class), ("number", &number)],
+                    ));
+                }
                 (Some(value), None) => {
                     let example = group.selector.as_ref().and_then(|selector| selector.example(&it.path));
                     let shown = self.options.display_kind(&it.path, Some(value), example.unwrap_or(value));
@@ -180,17 +188,16 @@ impl Report<'_> {
             "equal_payloads" if sends_copies => "notice.equal_payloads_sent".to_owned(),
             code => format!("notice.{code}"),
         };
-        // A rule's `where` is JSON, and can have the value of a field that is named like a secret.
-        let subject = if notice.code == "unmatched_rule" && self.options.redact {
-            quote(&hide_secret_fields(&notice.subject, self.options.language))
-        } else {
-            quote(&notice.subject)
+        // A rule's `where` is JSON, and can have an error's text or the value of a field that is named like a secret.
+        let subject = match serde_json::from_str(&notice.subject) {
+            Ok(selector) if notice.code == "unmatched_rule" => quote(&self.selector(selector)),
+            _ => quote(&notice.subject),
         };
         let Some(Spellings { path, in_rule, in_message }) = self.analysis.spellings(notice) else {
             return self.format(&key, &[("subject", &subject)]);
         };
         // The quotation marks show the spaces around a value.
-        let shown = |value| quote(&format!("\"{}\"", self.options.display_field(path, value)));
+        let shown = |value| quote(&format!("\"{}\"", self.field(path, value)));
         self.format(
             &key,
             &[("subject", &subject), ("in_rule", &shown(in_rule)), ("in_message", &shown(in_message))],

@@ -1,9 +1,10 @@
 //! The report section for an agent run: each tool call's arguments and outcome, with repeats and unknown effects flagged.
 
 use super::Report;
+use crate::redaction::hide_secret_fields;
 use crate::text::truncate;
 use crate::{Color, Table, markdown};
-use intake::{CallOutcome, ToolCall};
+use intake::ToolCall;
 use std::io::{self, Write};
 
 /// The most characters shown of a value. The JSON report has all of it.
@@ -11,7 +12,7 @@ const MAX_CHARACTERS: usize = 200;
 
 /// Writes the section and a blank line for a terminal, or nothing if there is no tool call.
 pub(super) fn write_text(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
-    let calls = report.analysis.tool_calls();
+    let calls = calls(report);
     if calls.is_empty() {
         return Ok(());
     }
@@ -25,8 +26,7 @@ pub(super) fn write_text(report: &Report<'_>, output: &mut dyn Write) -> io::Res
         }
         let [tool, arguments] = [&call.tool, &call.arguments].map(|it| value(report, it.as_deref()));
         table.row(["", &call.number.to_string(), &format!("{tool} {arguments}")]);
-        let color = if call.outcome == CallOutcome::Succeeded { Color::Green } else { Color::Yellow };
-        table.row(["", "", &report.options.paint(color, &status(report, call))]);
+        table.row(["", "", &report.options.paint(Color::Yellow, &status(report, call))]);
         if let Some(error) = &call.error {
             table.row(["", "", &value(report, Some(error))]);
         }
@@ -38,20 +38,32 @@ pub(super) fn write_text(report: &Report<'_>, output: &mut dyn Write) -> io::Res
 
 /// Writes the section and a blank line as Markdown, or nothing if there is no tool call.
 pub(super) fn write_markdown(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
-    let calls = report.analysis.tool_calls();
+    let calls = calls(report);
     if calls.is_empty() {
         return Ok(());
     }
     let header = ["call", "tool", "arguments", "outcome", "error"].map(|it| report.lookup("tool_calls", it));
     let mut rows = vec![header.to_vec()];
     for call in &calls {
-        let [tool, arguments, error] = [&call.tool, &call.arguments, &call.error]
+        let error = call.error.as_deref().map(|text| report.field("error", text));
+        let [tool, arguments, error] = [&call.tool, &call.arguments, &error]
             .map(|it| it.as_deref().map(|it| markdown::code(&value(report, Some(it)))).unwrap_or_default());
         rows.push(vec![call.number.to_string(), tool, arguments, status(report, call), error]);
     }
     let heading = report.lookup("tool_calls", "heading");
     writeln!(output, "## {heading}\n\n{}\n", markdown::table(&rows).trim_end())?;
     write_advice(report, &calls, output)
+}
+
+/// The calls, without the arguments that are named like secrets.
+fn calls(report: &Report<'_>) -> Vec<ToolCall> {
+    let mut calls = report.analysis.tool_calls();
+    if report.options.redact {
+        for arguments in calls.iter_mut().filter_map(|call| call.arguments.as_mut()) {
+            *arguments = hide_secret_fields(arguments, report.options.language);
+        }
+    }
+    calls
 }
 
 fn write_advice(report: &Report<'_>, calls: &[ToolCall], output: &mut dyn Write) -> io::Result<()> {

@@ -1,17 +1,18 @@
 #!/usr/bin/env node
 // The `dlq-lab` executable of the npm package.
-import source from 'core:command';
-import initCommand, { command } from 'bindings/command.js';
-import { compile } from '../../core/core.ts';
-import { NodeHost } from './node/host.ts';
+import { isMainThread } from 'node:worker_threads';
+import { runInterruptibly } from './node/interrupt.ts';
 
-const host = new NodeHost();
-try {
-  await compile(initCommand, source);
-  process.exitCode = command(process.argv.slice(2), host, import.meta.env['VITE_COMMIT'] ?? '');
-} catch (error) {
+function reportCrash(error: unknown): void {
   // Node.js would exit with 1, which scripts read as "there are findings".
   process.exitCode = 2;
-  host.progress();
   process.stderr.write(`dlq-lab: crashed: ${error}\n`);
+}
+
+if (isMainThread) {
+  runInterruptibly(new URL(import.meta.url), reportCrash);
+} else {
+  // Only the worker loads the WebAssembly, which is large.
+  const { runCommand } = await import('./node/run-command.ts');
+  await runCommand(process.argv.slice(2));
 }

@@ -135,7 +135,7 @@ export const words = {
     title: 'Report',
     markdown: 'Copy as Markdown',
     sarif: 'Download SARIF',
-    redact: 'Redact personal data and secrets in Markdown',
+    redact: 'Redact personal data and secrets',
     cli: 'The CLI runs the same check on a repository or in CI:',
     atLeastOnce:
       'With at-least-once delivery, a crash before the acknowledgement can repeat a side effect whatever the config. Make the consumer idempotent.',

@@ -126,7 +126,7 @@ export const words: SettingsText = {
     title: 'รายงาน',
     markdown: 'คัดลอกเป็น Markdown',
     sarif: 'ดาวน์โหลด SARIF',
-    redact: 'ปิดบังข้อมูลส่วนบุคคลและ secret ใน Markdown',
+    redact: 'ปิดบังข้อมูลส่วนบุคคลและ secret',
     cli: 'ใช้ CLI ตรวจแบบเดียวกันกับทั้ง repository หรือใน CI:',
     atLeastOnce: 'ในระบบแบบ at-least-once การ crash ก่อน ack ทำให้ side effect เกิดซ้ำได้ไม่ว่าจะตั้งค่าอย่างไร จึงควรเขียน consumer ให้ idempotent',
     delivery: 'ดูว่า crash ทำให้ประมวลผลซ้ำได้อย่างไร',

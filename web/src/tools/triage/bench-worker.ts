@@ -12,6 +12,11 @@ import { encode, ofKind } from './protocol.ts';
 /** The limit of a zip archive without the ZIP64 extension. */
 const MAX_ZIP_ENTRIES = 65_535;
 
+/** The upper half of a zip entry's attributes is its Unix mode. A plan has message bodies, so only its owner may read it. */
+const UNIX = 3;
+const PRIVATE_FOLDER = 0o40700;
+const PRIVATE_FILE = 0o100600;
+
 /** The latest analysis, and the keys of what it was computed from. */
 let cache: { session: TriageSession; exportsKey: string; inputsKey: string } | undefined;
 
@@ -61,9 +66,9 @@ async function screen(before: Inputs, expanded: State['expanded'], change: Chang
 }
 
 function zipPlan(session: TriageSession, display: Display): Bytes {
-  const files: Zippable = {};
+  const files: Zippable = { 'redrive-plan/': [new Uint8Array(), { os: UNIX, attrs: PRIVATE_FOLDER << 16 }] };
   session.plan(display, (path: string, bytes: Bytes) => {
-    files[`redrive-plan/${path}`] = bytes;
+    files[`redrive-plan/${path}`] = [bytes, { os: UNIX, attrs: PRIVATE_FILE << 16 }];
   });
   if (Object.keys(files).length > MAX_ZIP_ENTRIES) throw new Rejection({ code: 'planTooLarge' });
   return zipSync(files) as Bytes;

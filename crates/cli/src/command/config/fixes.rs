@@ -2,10 +2,11 @@
 
 use super::project::Project;
 use super::{options, patch, paths};
+use crate::command::error::INTERRUPTED;
 use crate::command::{Arguments, Context, Error};
 use crate::host::Stream;
 use report::{Color, Options, printable};
-use settings::{Analysis, Applicability, FixedFile, Severity};
+use settings::{Analysis, Applicability, Fix, FixedFile, Severity};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
@@ -44,7 +45,12 @@ pub(super) fn distinct(files: Vec<FixedFile>, context: &Context<'_>) -> Result<V
 }
 
 /// Replaces each file atomically. One fix can span files, so a failed write restores the earlier ones.
-pub(super) fn write(files: &[FixedFile], project: &Project, context: &Context<'_>) -> Result<(), Error> {
+pub(super) fn write(
+    files: &[FixedFile],
+    applied: &[Fix],
+    project: &Project,
+    context: &Context<'_>,
+) -> Result<(), Error> {
     let original = |file: &FixedFile| &project.files[&file.name].source.bytes;
     let replace = |name: &str, bytes: &[u8]| {
         context.host.write_file(name, bytes).map_err(|cause| Error::io("cannot_write", name, &cause))
@@ -54,16 +60,23 @@ pub(super) fn write(files: &[FixedFile], project: &Project, context: &Context<'_
             return Err(Error::new("cannot_write", &file.name).explained_by("changed"));
         }
     }
-    for (index, file) in files.iter().enumerate() {
+    // Ctrl+C must not leave half of a fix.
+    let can_stop = applied.iter().all(|fix| fix.changes.len() == 1);
+    let mut count = 0;
+    for file in files.iter().take_while(|_| !(can_stop && context.host.is_interrupted())) {
         if let Err(error) = replace(&file.name, &file.bytes) {
-            for written in &files[..index] {
+            for written in &files[..count] {
                 replace(&written.name, original(written)).unwrap_or_else(|error| context.report(&error));
             }
             return Err(error);
         }
+        count += 1;
     }
-    for file in files {
+    for file in &files[..count] {
         context.notify("fixed", &[("path", &printable(&file.name))]);
+    }
+    if count < files.len() {
+        return Err(Error::new(INTERRUPTED, count).with("total", files.len()));
     }
     Ok(())
 }

@@ -57,11 +57,11 @@ impl Check<'_> {
         let Check { arguments, context, project, options } = self;
         let inputs = project.inputs();
         let result = if arguments.has("fix") || arguments.has("diff") {
-            settings::apply_fixes(&inputs, options).map(|it| (it.analysis, it.files))
+            settings::apply_fixes(&inputs, options).map(|it| (it.analysis, it.files, it.applied))
         } else {
-            analyze(&inputs, options).map(|it| (it, Vec::new()))
+            analyze(&inputs, options).map(|it| (it, Vec::new(), Vec::new()))
         };
-        let (mut analysis, fixed) = result.map_err(|cause| {
+        let (mut analysis, fixed, applied) = result.map_err(|cause| {
             self.print_problems(&project.unreadable);
             self.error(&cause)
         })?;
@@ -77,7 +77,9 @@ impl Check<'_> {
             context.eprint(&fixes::hints(&analysis, arguments, context));
             (!fixed.is_empty() || self.fails(&analysis), false)
         } else {
-            fixes::write(&fixed, project, context)?;
+            if arguments.has("fix") {
+                context.deferring_interrupts(|| fixes::write(&fixed, &applied, project, context))?;
+            }
             self.print(&analysis)?;
             (self.fails(&analysis), matches!(arguments.format(), Format::Text | Format::Github))
         };

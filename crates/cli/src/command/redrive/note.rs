@@ -5,8 +5,8 @@ use super::round::{EXPORT_NAME, TERMS_NAME};
 use super::{Incident, script_flags};
 use crate::command::plan_directory::FINAL_NOTE;
 use crate::command::{Error, shell_word};
-use report::printable;
 use report::triage::plan::{NOTE_NAME, PLAN_NAME, SCRIPT_NAME};
+use report::{markdown, printable};
 
 impl Incident<'_> {
     /// Joins the rounds' notes, the latest first. `status` comes before them, and is what an interruption leaves there.
@@ -14,9 +14,13 @@ impl Incident<'_> {
         let Some(last) = self.folder.last_planned() else { return Ok(()) };
         let mut parts = Vec::from_iter(status.map(|it| format!("**{it}**\n")));
         for round in (1..=last).rev() {
-            let read = |name| self.context.read_file(&self.folder.file(&Folder::in_round(round, name))).ok();
-            let notes = [FINAL_NOTE, NOTE_NAME].into_iter().filter_map(read);
-            parts.extend(notes.map(|file| String::from_utf8_lossy(&file.bytes).into_owned()));
+            let read = |name| {
+                let file = self.context.read_file(&self.folder.file(&Folder::in_round(round, name))).ok()?;
+                Some(String::from_utf8_lossy(&file.bytes).into_owned())
+            };
+            // The script's own note has exact IDs.
+            parts.extend(read(FINAL_NOTE).map(|note| markdown::redacted(&note, &self.context.options)));
+            parts.extend(read(NOTE_NAME));
         }
         if !self.folder.progress.log.is_empty() {
             parts.push(format!(

@@ -1,8 +1,9 @@
 //! Replaces a file by renaming a complete temporary file over it.
 
-use std::fs::{self, File};
+use std::fs::{self, DirBuilder, File};
 use std::io::{self, ErrorKind, Write as _};
 use std::path::{self, Path};
+use tempfile::NamedTempFile;
 
 pub(super) fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let target = if path.is_symlink() { fs::canonicalize(path)? } else { path::absolute(path)? };
@@ -14,8 +15,8 @@ pub(super) fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
         Err(error) => return Err(error),
     };
     let directory = target.parent().ok_or(ErrorKind::InvalidInput)?;
-    let mut file = if let Some(existing) = existing {
-        let file = tempfile::NamedTempFile::new_in(directory)?;
+    let file = if let Some(existing) = existing {
+        let file = NamedTempFile::new_in(directory)?;
         #[cfg(unix)]
         {
             use std::os::unix::fs::{MetadataExt as _, fchown};
@@ -28,8 +29,22 @@ pub(super) fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
         // A temporary file is private by default; a new file should follow the umask.
         tempfile::Builder::new().make_in(directory, |path| File::create_new(path))?
     };
+    persist(file, bytes, &target)
+}
+
+pub(super) fn write_private(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let directory = path.parent().ok_or(ErrorKind::InvalidInput)?;
+    let mut builder = DirBuilder::new();
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    builder.recursive(true).create(directory)?;
+    // A temporary file is private from its creation.
+    persist(NamedTempFile::new_in(directory)?, bytes, path)
+}
+
+fn persist(mut file: NamedTempFile, bytes: &[u8], target: &Path) -> io::Result<()> {
     file.write_all(bytes)?;
     file.as_file().sync_all()?;
-    file.persist(&target)?;
+    file.persist(target)?;
     Ok(())
 }

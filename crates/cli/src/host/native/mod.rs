@@ -1,12 +1,14 @@
 //! The host of the native executable.
 
 mod atomic_write;
+mod interrupt;
 mod process;
 
 use super::{FileKind, Host, Process, Stream};
 use indicatif::ProgressBar;
+use interrupt::Interrupts;
 use jiff::{Timestamp, tz::TimeZone};
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::fs::{self, File};
 use std::io::{self, BufRead as _, IsTerminal as _, Read, Write};
 use std::time::Duration;
@@ -18,6 +20,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(2);
 #[derive(Debug, Default)]
 pub struct NativeHost {
     spinner: RefCell<Option<ProgressBar>>,
+    /// Set when interrupts are first deferred, so that a program that only reads keeps its own signal handling.
+    interrupts: OnceCell<io::Result<Interrupts>>,
 }
 
 impl Host for NativeHost {
@@ -48,6 +52,16 @@ impl Host for NativeHost {
         } else if let Some(spinner) = spinner.take() {
             spinner.finish_and_clear();
         }
+    }
+
+    fn defer_interrupts(&self, is_deferred: bool) {
+        if let Ok(interrupts) = self.interrupts.get_or_init(Interrupts::register) {
+            interrupts.defer(is_deferred);
+        }
+    }
+
+    fn is_interrupted(&self) -> bool {
+        matches!(self.interrupts.get(), Some(Ok(interrupts)) if interrupts.has_arrived())
     }
 
     fn env(&self, name: &str) -> Option<String> {
@@ -101,6 +115,10 @@ impl Host for NativeHost {
 
     fn write_file(&self, path: &str, bytes: &[u8]) -> io::Result<()> {
         atomic_write::write(path.as_ref(), bytes)
+    }
+
+    fn write_private_file(&self, path: &str, bytes: &[u8]) -> io::Result<()> {
+        atomic_write::write_private(path.as_ref(), bytes)
     }
 
     fn create_dir_all(&self, path: &str) -> io::Result<()> {

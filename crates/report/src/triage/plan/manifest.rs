@@ -33,6 +33,7 @@
 //! On SQS and RabbitMQ, `broker` is also `null` for wrapped messages, for a framework's SQS address that cannot be
 //! resolved, and when the operation ID is the FIFO deduplication ID, which a redrive replaces.
 
+use super::BODIES_NAME;
 use intake::{Body, Broker, Detail, Labels, Likeness, Route};
 use jiff::Timestamp;
 use lifecycle::Gate;
@@ -165,7 +166,7 @@ impl Planned {
         // The Age and Redrive budget gates pass only when these are known.
         let (deadline, redrives) =
             detail.verdict.deadline.zip(detail.verdict.redrives).ok_or(io::ErrorKind::InvalidData)?;
-        let body = identity.sha256.is_some().then(|| format!("bodies/{:06}.bin", identity.number));
+        let body = identity.sha256.is_some().then(|| format!("{BODIES_NAME}/{:06}.bin", identity.number));
         let route = route.filter(|route| {
             let is_identifiable = route.broker != Broker::Sqs || route.message_id.is_some();
             body.is_some() && is_identifiable && keeps_operation_id(detail)

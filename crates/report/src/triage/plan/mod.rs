@@ -28,6 +28,15 @@ pub const NOTE_NAME: &str = "incident.md";
 /// The commands for messages that the script cannot send. It exists only if there are any.
 pub const COMMANDS_NAME: &str = "commands.md";
 
+/// The folder of the message bodies.
+pub const BODIES_NAME: &str = "bodies";
+
+/// The file that keeps the folder, which has message bodies, out of version control.
+pub const GITIGNORE_NAME: &str = ".gitignore";
+
+/// The contents of [`GITIGNORE_NAME`].
+pub const GITIGNORE: &[u8] = b"*\n";
+
 /// Receives a file's relative path, with `/` between its parts, and its contents.
 pub type Emit<'a> = dyn FnMut(&str, &[u8]) -> io::Result<()> + 'a;
 
@@ -79,6 +88,7 @@ fn write_plan(
     if let Some(reason) = refusal(analysis, &options) {
         return Err(io::Error::other(reason));
     }
+    emit(GITIGNORE_NAME, GITIGNORE)?;
     let (mut messages, mut held, mut commands) = (Vec::new(), Vec::new(), Vec::new());
     for (index, row) in analysis.rows().iter().enumerate() {
         let detail = analysis.message(index).ok_or(io::ErrorKind::InvalidData)?;
@@ -137,7 +147,7 @@ fn write_plan(
 
 /// Why [`write()`] refuses to write a plan, and what to do; `None` if it does not.
 pub fn refusal(analysis: &Analysis<'_>, options: &Options) -> Option<String> {
-    let (unconfirmed, report) = (analysis.unconfirmed(), Report { analysis, options });
+    let (unconfirmed, report) = (analysis.unconfirmed(), Report::new(analysis, options));
     if unconfirmed.is_empty() {
         return None;
     }

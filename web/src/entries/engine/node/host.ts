@@ -3,7 +3,8 @@ import { type Dirent, mkdirSync, readdirSync, realpathSync } from 'node:fs';
 import { sep } from 'node:path';
 import { isatty } from 'node:tty';
 import { zoneOf } from '../../../tools/cron/zones.ts';
-import { readLimited, readLine, writeAll, writeAtomically } from './io.ts';
+import { deferInterrupts, isInterrupted } from './interrupt.ts';
+import { readLimited, readLine, writeAll, writeAtomically, writePrivately } from './io.ts';
 import { SyncProcess } from './sync-process.ts';
 
 const STDERR = 2;
@@ -14,7 +15,10 @@ export class NodeHost {
   readonly readLine = readLine;
   readonly write = writeAll;
   readonly writeFile = writeAtomically;
+  readonly writePrivateFile = writePrivately;
   readonly isTerminal = isatty;
+  readonly deferInterrupts = deferInterrupts;
+  readonly isInterrupted = isInterrupted;
   #progress = '';
 
   now(): number {

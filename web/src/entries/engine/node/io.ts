@@ -6,6 +6,7 @@ import { dirname, sep } from 'node:path';
 const POLL_INTERVAL_MS = 2;
 const CHUNK_BYTES = 64 << 10;
 const LINE_FEED = 10;
+const PRIVATE_FILE = 0o600;
 const sleeper = new Int32Array(new SharedArrayBuffer(4));
 
 export function systemError(code: string, message = code): Error {
@@ -66,10 +67,20 @@ export function writeAtomically(path: string, bytes: Uint8Array): void {
   const target = fs.lstatSync(path, { throwIfNoEntry: false }) ? fs.realpathSync.native(path) : path;
   const existing = fs.statSync(target, { throwIfNoEntry: false });
   if (existing && !existing.isFile()) throw systemError(existing.isDirectory() ? 'EISDIR' : 'EINVAL');
+  replace(target, bytes, existing ? PRIVATE_FILE : 0o666, existing);
+}
+
+/** Like `writeAtomically`, but only the user can read the file, and any directory that it has to create. */
+export function writePrivately(path: string, bytes: Uint8Array): void {
+  fs.mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+  replace(path, bytes, PRIVATE_FILE);
+}
+
+function replace(target: string, bytes: Uint8Array, mode: number, permissions?: fs.Stats): void {
   const temporary = `${dirname(target)}${sep}.tmp${randomUUID()}`;
   try {
-    fs.writeFileSync(temporary, bytes, { flag: 'wx', mode: existing ? 0o600 : 0o666, flush: true });
-    if (existing) copyPermissions(existing, temporary);
+    fs.writeFileSync(temporary, bytes, { flag: 'wx', mode, flush: true });
+    if (permissions) copyPermissions(permissions, temporary);
     fs.renameSync(temporary, target);
   } finally {
     fs.rmSync(temporary, { force: true });

@@ -102,7 +102,7 @@ impl<'a> Merged<'a> {
     /// Records a result for the call. An error never replaces a success or a rejection.
     fn answer(&mut self, result: Node<'a>) {
         let Some((outcome, _)) = result.object("").map(|it| call_outcome::of_result(&it)) else { return };
-        if self.outcome.has_unknown_effect() || outcome == CallOutcome::Succeeded {
+        if self.outcome.has_unknown_effect() || outcome == CallOutcome::HasResult {
             self.outcome = outcome;
             self.annotate((RESULT, result));
         }

@@ -60,14 +60,14 @@ fn read_result(result: &Object<'_>, message: &mut Message) -> CallOutcome {
     }
     message.failure.message = error;
     let veto = match outcome {
-        CallOutcome::Succeeded => Veto::Succeeded,
+        CallOutcome::HasResult => Veto::Succeeded,
         CallOutcome::Rejected => Veto::Rejected,
         CallOutcome::Cancelled => Veto::NotDead,
         _ => return outcome,
     };
     message.veto(veto, Some(RESULT.to_owned()));
     // The tool itself could have returned these words, so the veto stays and identical calls are held too.
-    if outcome == CallOutcome::Succeeded
+    if outcome == CallOutcome::HasResult
         && let Some(reason) = call_outcome::custom_rejection(result)
     {
         message.failure.message = Some(reason);
