@@ -205,3 +205,13 @@ fn an_impossible_date_is_a_warning_unless_the_job_is_suspended() {
     let suspended = "kind: CronJob\nmetadata: {name: j}\nspec:\n  schedule: 0 3 31 2 *\n  suspend: true\n";
     assert_prints(&project(&[("job.yaml", suspended)]), ". --strict", 0, "No issues found");
 }
+
+#[test]
+#[cfg(unix)]
+fn a_link_to_outside_the_directory_makes_the_check_incomplete() {
+    let directory =
+        project(&[("app/crontab", "0 2 * * * backup\n"), ("shared/crontab", "61 * * * * broken\n")]);
+    std::os::unix::fs::symlink("../shared/crontab", directory.path().join("app/jobs.cron")).unwrap();
+    assert_prints(&directory, "app", 0, "incomplete");
+    assert_prints(&directory, "app --strict", 1, "Skipped a symbolic link");
+}

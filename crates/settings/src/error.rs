@@ -87,6 +87,8 @@ pub enum ErrorKind {
     UnreadQueue,
     /// A file or subdirectory in a directory could not be opened.
     CannotRead,
+    /// A symbolic link leads out of the directory, and was not followed.
+    Link,
     /// Modules, loops or references expand to more values than the limit.
     ExpansionLimit,
     /// Modules or base classes are nested more deeply than the limit.
@@ -122,6 +124,7 @@ impl ErrorKind {
         Self::AmqpSource,
         Self::UnreadQueue,
         Self::CannotRead,
+        Self::Link,
         Self::ExpansionLimit,
         Self::NestingLimit,
         Self::ReferenceLimit,
@@ -154,6 +157,7 @@ impl ErrorKind {
             Self::AmqpSource => "amqp_source",
             Self::UnreadQueue => "unread_queue",
             Self::CannotRead => "cannot_read",
+            Self::Link => "symbolic_link",
             Self::ExpansionLimit => "expansion_limit",
             Self::NestingLimit => "nesting_limit",
             Self::ReferenceLimit => "reference_limit",

@@ -24,17 +24,19 @@ pub struct WalkEntry {
 /// # Errors
 /// If `root` cannot be listed: [`io::ErrorKind::NotADirectory`] for a file.
 pub fn walk(host: &dyn Host, root: &str) -> io::Result<Vec<WalkEntry>> {
-    walk_excluding(host, root, &|_, _| false)
+    walk_excluding(host, root, &|_, _| false, &[])
 }
 
 /// Like [`walk`], but also skips what `is_excluded` selects, given an absolute path and whether it is a directory.
+/// A `.gitignore` does not exclude a file that has one of the `kept_endings`.
 pub(crate) fn walk_excluding(
     host: &dyn Host,
     root: &str,
     is_excluded: &dyn Fn(&str, bool) -> bool,
+    kept_endings: &[&str],
 ) -> io::Result<Vec<WalkEntry>> {
     let absolute = host.canonicalize(root)?;
-    let mut walker = Walker { host, is_excluded, rules: Vec::new(), entries: Vec::new() };
+    let mut walker = Walker { host, is_excluded, kept_endings, rules: Vec::new(), entries: Vec::new() };
     let absolute = with_slash(&absolute);
     let ancestors: Vec<&str> = absolute.match_indices('/').map(|(at, _)| &absolute[..=at]).collect();
     if let Some(top) = ancestors.iter().rposition(|it| host.canonicalize(&format!("{it}.git")).is_ok()) {
@@ -54,6 +56,7 @@ fn with_slash(directory: &str) -> String {
 struct Walker<'a> {
     host: &'a dyn Host,
     is_excluded: &'a dyn Fn(&str, bool) -> bool,
+    kept_endings: &'a [&'a str],
     /// The rules in effect, outermost first, each with the length of its directory's absolute path.
     rules: Vec<(usize, Gitignore)>,
     entries: Vec<WalkEntry>,
@@ -94,7 +97,8 @@ impl Walker<'_> {
     fn is_ignored(&self, absolute: &str, is_directory: bool) -> bool {
         let mut matches =
             self.rules.iter().map(|(base, rules)| rules.matched(&absolute[*base..], is_directory));
-        matches.rfind(|it| !it.is_none()).is_some_and(|it| it.is_ignore())
+        let is_kept = !is_directory && self.kept_endings.iter().any(|it| absolute.ends_with(it));
+        (!is_kept && matches.rfind(|it| !it.is_none()).is_some_and(|it| it.is_ignore()))
             || (self.is_excluded)(absolute, is_directory)
     }
 }

@@ -29,6 +29,24 @@ fn any_such_file_leaves_the_queue_undecidable() {
 }
 
 #[test]
+fn a_file_that_git_ignores_still_counts() {
+    let ignore = (".gitignore", "*.tfvars\n");
+    assert_incomplete(&[ignore, ("main.tf", MAIN), ("envs/prod.tfvars", PROD)], "value:var.visibility");
+    let repository = Repository::new(&[ignore, ("main.tf", MAIN), ("terraform.tfvars", PROD)]);
+    repository.run(".").assert_prints(1, &["deploy_refused"]);
+    repository.run(". --exclude *.tfvars").assert_prints(0, &["No issues found"]);
+}
+
+#[test]
+fn a_variable_without_a_default_counts_too() {
+    let main = CLEAN.replace("= 60", "= 60\n  delay_seconds = var.delay") + "\nvariable \"delay\" {}\n";
+    Repository::new(&[("main.tf", &main)]).run(". --strict").assert_prints(0, &["No issues found"]);
+    assert_incomplete(&[("main.tf", &main), ("prod.tfvars", "delay = 9999")], "value:var.delay");
+    let repository = Repository::new(&[("main.tf", &main), ("prod.tfvars", "delay = 5")]);
+    repository.run(". --strict --answer value:var.delay=5").assert_prints(0, &["No issues found"]);
+}
+
+#[test]
 fn an_answer_settles_it() {
     let repository = Repository::new(&[("main.tf", MAIN), ("prod.tfvars", PROD)]);
     repository.run(". --strict --answer value:var.visibility=400").assert_prints(0, &["No issues found"]);

@@ -38,6 +38,18 @@ fn links_binary_and_oversized_files_are_skipped_with_a_message() {
 }
 
 #[test]
+#[cfg(unix)]
+fn a_link_to_outside_the_directory_makes_the_check_incomplete() {
+    for (target, link) in [("../shared/mail.tf", "infra/mail.tf"), ("../shared", "infra/mail")] {
+        let repository = Repository::new(&[("infra/main.tf", CLEAN), ("shared/mail.tf", NO_DLQ)]);
+        std::os::unix::fs::symlink(target, repository.path(link)).unwrap();
+        repository.run("infra").assert_prints(0, &["The check is incomplete", "symbolic link to outside"]);
+        repository.run("infra --strict").assert_prints(1, &[link]);
+        repository.run(&format!("{link} infra")).assert_prints(1, &["no_letters"]);
+    }
+}
+
+#[test]
 fn utf16_without_a_byte_order_mark_is_an_error_if_it_may_hide_a_queue() {
     let utf16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
     let template = "Resources:\n  Orders:\n    Type: AWS::SQS::Queue\n";

@@ -21,6 +21,9 @@ const MAX_PROJECT_BYTES: usize = 128 * MIB;
 /// A project with this many files shows progress.
 const MANY_FILES: usize = 500;
 
+/// Terraform's variable files are often in `.gitignore`, but still decide what is deployed.
+const VARIABLE_FILES: [&str; 2] = [".tfvars", ".tfvars.json"];
+
 pub(super) struct File {
     pub(super) source: Source,
     /// Its absolute path, or its name if that is unknown.
@@ -35,7 +38,7 @@ pub(super) struct Project {
     pub(super) discovered: BTreeSet<String>,
     pub(super) working_directory: String,
     pub(super) has_directory: bool,
-    /// A warning for each path in a directory that could not be opened, or is too large to search.
+    /// A warning for each path in a directory that could not be opened, is too large to search, or links to outside it.
     pub(super) unreadable: Vec<settings::Error>,
     /// Absolute paths, so that overlapping arguments check each file once.
     seen: BTreeSet<String>,
@@ -118,8 +121,8 @@ impl Project {
     }
 
     fn add_directory(&mut self, root: &str, excludes: &Excludes, context: &Context<'_>) -> Result<(), Error> {
-        for DirectoryEntry { name, absolute, kind, is_test, .. } in directory::list(root, excludes, context)?
-        {
+        for entry in directory::list(root, excludes, &VARIABLE_FILES, context)? {
+            let DirectoryEntry { name, absolute, kind, is_test, links_outside, .. } = entry;
             if self.seen.contains(&absolute) {
                 continue;
             }
@@ -132,6 +135,13 @@ impl Project {
                 Ok(Entry::Relevant(bytes)) => {
                     self.discovered.insert(name.to_owned());
                     self.add(Source { name: name.to_owned(), bytes }, absolute.clone())?;
+                }
+                Ok(Entry::Skipped(_)) if links_outside => {
+                    self.unreadable.push(settings::Error::unread_path(
+                        settings::ErrorKind::Link,
+                        name,
+                        is_test,
+                    ));
                 }
                 Ok(Entry::Skipped(key)) => {
                     context.notify(key, &[("path", &printable(name)), ("limit", &(MAX_FILE_SIZE / MIB))]);

@@ -2,7 +2,7 @@
 
 use crate::command::Context;
 use crate::command::context::MIB;
-use crate::host::{FileKind, walk_excluding};
+use crate::host::{FileKind, walk};
 use crontab::HelmChart;
 use std::collections::BTreeMap;
 use std::io::{self, ErrorKind};
@@ -35,7 +35,7 @@ fn read(directory: &str, context: &Context<'_>) -> Option<HelmChart> {
         Ok(scanner::decode(&context.host.read(Some(path), MIB)?).text.into())
     };
     let mut templates = BTreeMap::new();
-    for entry in walk_excluding(context.host, &format!("{directory}templates"), &|_, _| false).ok()? {
+    for entry in walk(context.host, &format!("{directory}templates")).ok()? {
         if matches!(entry.kind, Ok(FileKind::File)) {
             let template = text(&entry.path).ok()?;
             templates.insert(entry.path, template);

@@ -43,7 +43,7 @@ impl Inputs {
         let excludes = Excludes::new(arguments, &working_directory, ("", &[]))?;
         let mut entries = Vec::new();
         for root in &directories {
-            entries.extend(directory::list(root, &excludes, context)?);
+            entries.extend(directory::list(root, &excludes, &[], context)?);
         }
         // A test is read if its own directory is named too.
         entries.sort_by_key(is_sample);
@@ -65,7 +65,7 @@ impl Inputs {
         context: &Context<'_>,
     ) -> Result<(), Error> {
         let is_sample = is_sample(&entry);
-        let DirectoryEntry { name, absolute, kind, .. } = entry;
+        let DirectoryEntry { name, absolute, kind, links_outside, .. } = entry;
         let notify = |key| {
             let pattern = excludes::pattern_for(&absolute, working_directory);
             context.notify(key, &[("path", &printable(&name)), ("pattern", &printable(&pattern))]);
@@ -86,7 +86,10 @@ impl Inputs {
                 notify("skipped.unsupported");
                 self.unread.push(name);
             }
-            Ok(Content::Link) => notify("skipped.link"),
+            Ok(Content::Link) => {
+                notify("skipped.link");
+                self.unread.extend(links_outside.then_some(name));
+            }
             Ok(Content::TooLarge { is_certain }) => {
                 self.project.unreadable.extend(is_certain.then(|| name.clone()));
                 notify("skipped.large");

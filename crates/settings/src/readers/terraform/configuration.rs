@@ -428,12 +428,13 @@ impl<'a> Configuration<'a> {
             declared("nullable").is_none_or(|it| files::text(sources, it.expression) != "false");
         let given = given.filter(|it| is_nullable || it.value != Value::Null);
         let caveat = if given.is_some() { TFVARS_VALUE } else { PARAMETER_DEFAULT };
+        let path = format!("var.{name}");
+        if frame.module.overrides.contains_key(&path) {
+            self.assumed.extend(&Assumed(vec![Rc::new(OVERRIDDEN_VARIABLE.about(&path))]));
+        }
         let mut node = given.or_else(|| Some(self.evaluate(frame, &Vec::new(), declared("default")?)))?;
         if frame.call.is_none() {
-            let name = format!("var.{name}");
-            let overridden = frame.module.overrides.contains_key(&name).then_some(OVERRIDDEN_VARIABLE);
-            let caveats = [caveat].into_iter().chain(overridden).map(|it| Rc::new(it.about(&name)));
-            self.assumed.extend(&Assumed(caveats.collect()));
+            self.assumed.extend(&Assumed(vec![Rc::new(caveat.about(path))]));
         }
         if let Some(attribute) = declared("type") {
             let constraint = match attribute.json.as_ref().and_then(Node::text) {

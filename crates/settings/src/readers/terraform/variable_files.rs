@@ -8,7 +8,7 @@ use super::resource::{INVOKE_CONFIG, MAPPING, PERMISSION, QUEUE};
 use crate::AnswerKind;
 use crate::caveat::OVERRIDDEN_VARIABLE;
 use crate::collect::CollectTree as _;
-use crate::hcl::{Attribute, Block};
+use crate::hcl::Block;
 use crate::model::{Ask, QueueModel};
 use crate::order::Behavior;
 use crate::source::{SourceFile, Sources, Span};
@@ -82,20 +82,20 @@ pub(super) fn overrides(module: &Module, root: &str, sources: &Sources) -> BTree
     let keys = ancestors(root).map(|it| Some(it.to_owned())).chain([None]);
     let applicable: Vec<_> = keys.filter_map(|it| owners.get(&it)).collect();
     let text = |span| files::text(sources, span).trim_matches('"');
-    let find = |name: &str, checked: &Attribute| {
-        let checked = text(checked.expression);
-        let mut values = applicable.iter().filter_map(|it| it.get(name)).flatten().copied();
-        let span = values
-            .find(|it| it.from == it.to || text(*it).split_whitespace().ne(checked.split_whitespace()))?;
-        Some((
-            format!("var.{name}"),
-            Override { span, kind: answer_kind(checked).or(answer_kind(text(span))) },
-        ))
+    let find = |block: &Block| {
+        let name = block.labels.first()?;
+        let checked = module.inputs.get(name).or(block.body.attribute("default"));
+        // Without a default, any value is one that was not checked.
+        let checked = checked.map(|it| text(it.expression));
+        let is_other = |span: &Span| {
+            span.from == span.to
+                || checked.is_none_or(|it| text(*span).split_whitespace().ne(it.split_whitespace()))
+        };
+        let span = applicable.iter().filter_map(|it| it.get(name)).flatten().copied().find(is_other)?;
+        let kind = checked.and_then(answer_kind).or(answer_kind(text(span)));
+        Some((format!("var.{name}"), Override { span, kind }))
     };
-    let defaults =
-        module.blocks_of("var.").filter_map(|it| Some((it.labels.first()?, it.body.attribute("default")?)));
-    let checked = defaults.filter(|(name, _)| !module.inputs.contains_key(*name)).chain(&module.inputs);
-    checked.filter_map(|(name, attribute)| find(name, attribute)).collect_tree()
+    module.blocks_of("var.").filter_map(find).collect_tree()
 }
 
 fn answer_kind(value: &str) -> Option<AnswerKind> {
@@ -155,7 +155,9 @@ pub(super) fn ask(models: &mut Vec<QueueModel>, switches: &[Switch], overrides: 
 fn add_question(model: &mut QueueModel, variable: &str, overrides: &BTreeMap<String, Override>) {
     let Some(&Override { span, kind }) = overrides.get(variable) else { return };
     let id = format!("{}:{variable}", if kind.is_some() { "value" } else { "variable_file" });
-    if model.asks.iter().all(|it| it.id != id) {
+    if let Some(ask) = model.asks.iter_mut().find(|it| it.id == id) {
+        ask.may_sample = false;
+    } else {
         let ask = Ask::new(&id, kind.unwrap_or(AnswerKind::Number), Vec::new()).missing(variable);
         model.asks.push(Ask { span: Some(span), may_sample: false, is_answerable: kind.is_some(), ..ask });
     }
