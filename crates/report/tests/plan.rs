@@ -71,7 +71,7 @@ fn a_plan_has_exact_bodies_and_ids_under_generated_names() {
     let (plan, files) = plan_of(&[sqs("../m-1", &body), sqs("m-2", &body), json!(7)], &options());
     assert_eq!(
         files.keys().collect::<Vec<_>>(),
-        ["bodies/000001.bin", "incident.md", "plan.json", "redrive.py"]
+        [".gitignore", "bodies/000001.bin", "incident.md", "plan.json", "redrive.py"]
     );
     assert_eq!(files["bodies/000001.bin"], body);
     assert_eq!(files["redrive.py"], plan::SCRIPT);

@@ -14,9 +14,10 @@ fn the_method_matters_from_4_3() {
     for version in ["4.3.5", "4.10.0", "5.0.0"] {
         let explicit = DEFINITIONS.replace("4.3.5", version);
         for text in [explicit.replace(r#""x-delivery-limit": 5, "#, ""), explicit] {
-            run(&text, "--strict").assert_prints(0, &[QUESTION]);
+            run(&text, "").assert_prints(0, &["The check is incomplete", QUESTION]);
+            run(&text, "--strict").assert_prints(1, &[]);
             run(&text, QUESTION).assert_prints(1, &["warning[poison_loops]", "Requeue with basic.reject"]);
-            let rejects = run(&text, "--answer requeues_with_nack=no");
+            let rejects = run(&text, "--strict --answer requeues_with_nack=no");
             assert!(rejects.status == 0 && !rejects.text.contains("nack"), "{}", rejects.text);
         }
     }

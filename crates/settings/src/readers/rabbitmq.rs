@@ -434,7 +434,8 @@ impl Definitions<'_> {
             Some(true) if version.is_some() => model.behavior = endless,
             Some(true) => model.asks.push(version_question().missing("rabbitmq_version")),
             None if answers.truth("requeues") != Some(false) => {
-                model.asks.push(Ask::new(QUESTION, AnswerKind::Truth, vec![(Answer::Yes, endless, None)]));
+                let ask = Ask::new(QUESTION, AnswerKind::Truth, vec![(Answer::Yes, endless, None)]);
+                model.asks.push(if version.is_some() { ask.missing(QUESTION) } else { ask });
             }
             _ => {}
         }
