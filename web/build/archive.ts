@@ -27,7 +27,8 @@ export async function registerArchived(chunks: Chunks, names: string[]): Promise
   // The development server starts before this package is installed, and Vite would try to resolve an `import`.
   const zstd: typeof import('@bokuweb/zstd-wasm') = createRequire(import.meta.url)('@bokuweb/zstd-wasm');
   await zstd.init();
-  const packed = Buffer.from(zstd.compress(Buffer.concat(modules), 19)).toString('base64');
+  // Level 20 has the first window that covers all the modules.
+  const packed = Buffer.from(zstd.compress(Buffer.concat(modules), 20)).toString('base64');
   code['wasm-archive'] = `exports.read = require('${chunks.of(archiveReader)}').openArchive('${packed}');`;
   return chunks.register([...new Set([...names, ...chunks.neededBy([archiveReader], []), 'wasm-archive'])], code);
 }

@@ -28,8 +28,9 @@ const LABS: Group = Group {
     title: "the labs",
     overrides: &[],
     features: "later-labs,stage",
-    // The compiler has already inlined. The skipped pass would take half of wasm-opt's time and save only 0.1% of the size.
-    wasm_opt: &["-Oz", "--skip-pass=inlining-optimizing"],
+    // The compiler has already inlined, so that pass would take half of wasm-opt's time and save only 0.1% of the size.
+    // `local-cse` replaces repeated expressions, which compress better than the locals that it adds.
+    wasm_opt: &["-Oz", "--skip-pass=inlining-optimizing", "--skip-pass=local-cse"],
 };
 
 const TOOLS: Group = Group { title: "the tools and the CLI", features: "code,command,readers", ..LABS };
