@@ -108,3 +108,12 @@ fn the_note_keeps_classes_and_ordinary_ids_and_tells_groups_of_one_class_apart()
     assert!(!shared.contains("currency"), "{shared}");
     assert!(note(&records, "--no-redact", "other").contains("Net::ReadTimeout: a bad currency"));
 }
+
+#[test]
+fn an_error_of_one_word_is_left_out_by_either_path_to_its_attribute() {
+    let records = [record(0, 0, "op-0", "charge", "hunter2")];
+    for path in ["MessageAttributes.ErrorMessage", "MessageAttributes.ErrorMessage.StringValue"] {
+        let shared = note(&records, &format!("--by {path}"), "other");
+        assert!(!shared.contains("hunter2"), "{shared}");
+    }
+}

@@ -57,9 +57,9 @@ impl ErrorTexts {
     /// Whether a value at this path is an error's text, or may be.
     pub fn is_text(&self, path: &str, value: &str) -> bool {
         let target = Path::of_message(path).target;
-        if matches!(target, Target::Error | Target::ErrorPattern | Target::ErrorClass)
-            || self.paths.contains(path)
-        {
+        // An SQS attribute is read with or without its `.StringValue`.
+        let is_learned = self.paths.iter().any(|it| is_within(it, path) || is_within(path, it));
+        if is_learned || matches!(target, Target::Error | Target::ErrorPattern | Target::ErrorClass) {
             return self.class(value) != Some(value);
         }
         !is_name(value) && words_of(path).iter().any(|word| ERROR_WORDS.contains(&word.as_str()))
@@ -71,6 +71,11 @@ impl ErrorTexts {
         let is_class = self.classes.contains(name) || CLASS_ENDINGS.iter().any(|it| name.ends_with(it));
         is_class.then_some(name)
     }
+}
+
+/// Whether `path` is `parent`, or a field inside it.
+fn is_within(path: &str, parent: &str) -> bool {
+    path.strip_prefix(parent).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
 /// Whether the text is one identifier, such as `Net::ReadTimeout` or `insufficient_funds`.
