@@ -6,7 +6,7 @@ const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta
 export function solutionOf(task: string, language: 'javascript' | 'python' = 'javascript'): string {
   const extension = language === 'python' ? 'py' : 'js';
   const stateMachine = language === 'python' ? 'crates/cli/tests/check/reference.py' : 'tests/code/lifecycle.js';
-  return read(task === 'state-machine' ? stateMachine : `crates/codecheck/exercises/${task}.solution.${extension}`);
+  return read(task === 'state-machine' ? stateMachine : `crates/tools/codecheck/exercises/${task}.solution.${extension}`);
 }
 
 export interface CheckResult {

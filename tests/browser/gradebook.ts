@@ -9,7 +9,7 @@ import { faults } from './axe.ts';
 import { expect, test } from './lab.ts';
 
 const PATTERN_CODE = 'dlq1.rebalance-batch.1.s2~r.rebalance_after-batch_idempotent-handler.4KaQFW8';
-const OWN_EXERCISE = fileURLToPath(new URL('../../crates/levels/tests/email-redrive.json', import.meta.url));
+const OWN_EXERCISE = fileURLToPath(new URL('../../crates/labs/exercises/tests/email-redrive.json', import.meta.url));
 const [FIRST = '', SECOND = ''] = storedCodes.levels;
 
 /** `drillCode` solves variant 7 of the payments drill. */

@@ -6,7 +6,7 @@ import { type Answer, built } from './elsewhere.ts';
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
 export const pythonSolutionOf = (task: string): string =>
-  read(task === 'state-machine' ? 'crates/cli/tests/check/reference.py' : `crates/codecheck/exercises/${task}.solution.py`);
+  read(task === 'state-machine' ? 'crates/cli/tests/check/reference.py' : `crates/tools/codecheck/exercises/${task}.solution.py`);
 
 /** A handler with the statements on line 3. */
 export const inPythonHandler = (statements: string): string =>

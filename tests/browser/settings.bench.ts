@@ -1,14 +1,14 @@
 // From a paste of 2,000 lines of settings to the first finding on the screen. Results are asserted, times only printed.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { ConfigScreen } from '../../web/src/core/types/settings.ts';
+import type { ConfigScreen } from '../../web/src/core/types/config.ts';
 import { en } from '../../web/src/ui/text/en.ts';
 import { sized } from './benchmark.ts';
 import { expect, test, whole } from './lab.ts';
 
 const ROUNDS = sized(9, 1);
 
-const one = readFileSync(fileURLToPath(new URL('../settings/02-runner-deregister.tf', import.meta.url)), 'utf8');
+const one = readFileSync(fileURLToPath(new URL('../config/02-runner-deregister.tf', import.meta.url)), 'utf8');
 
 /** The same queue and reader again and again, each under names of its own. */
 function many(lines: number): string {

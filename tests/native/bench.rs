@@ -406,7 +406,7 @@ fn reading() {
     };
     let export = format!(r#"{{"Messages":[{}]}}"#, (0..count).map(record).collect::<Vec<_>>().join(","));
     let ours = best_of(3, || {
-        let export = intake::Export::open(export.as_bytes(), None).expect("the export is JSON");
+        let export = triage::Export::open(export.as_bytes(), None).expect("the export is JSON");
         assert_eq!(export.messages().flatten().map(black_box).count(), count);
     });
     let peer = best_of(3, || {
@@ -438,8 +438,8 @@ fn config_checker() {
     };
     let queues = sized(60, 3);
     let text: String = (0..queues).map(queue).collect();
-    let inputs = [settings::Input::new("main.tf", text.as_bytes())];
-    let analyze = || settings::analyze(&inputs, &settings::Options::default());
+    let inputs = [config::Input::new("main.tf", text.as_bytes())];
+    let analyze = || config::analyze(&inputs, &config::Options::default());
     let report = analyze().expect("the text is Terraform");
     // Each visibility timeout is too short for its function.
     assert_eq!(report.queues.iter().filter(|it| !it.diagnostics.is_empty()).count(), queues as usize);

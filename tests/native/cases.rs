@@ -1,12 +1,12 @@
 //! Tests that each triage case's answer key matches the analysis, and that only a correct first answer earns a completion code.
 
 use crate::level_files::{all, submission};
-use intake::{Input, Join, Ledger, Options, Terms, analyze};
-use levels::cases::{Answer, AnswerKey};
-use levels::{Code, Verdict};
+use exercises::cases::{Answer, AnswerKey};
+use exercises::{Code, Verdict};
 use lifecycle::{Gate, REDRIVE_GATES};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
+use triage::{Input, Join, Ledger, Options, Terms, analyze};
 
 #[derive(Deserialize)]
 struct Case {

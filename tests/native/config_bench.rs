@@ -7,8 +7,8 @@
     reason = "a benchmark needs a clock and files"
 )]
 
+use config::{Analysis, Input, Options, analyze, apply_fixes, is_candidate, is_relevant, referenced_files};
 use serde_json::json;
-use settings::{Analysis, Input, Options, analyze, apply_fixes, is_candidate, is_relevant, referenced_files};
 use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -236,9 +236,9 @@ fn report_crontab(jobs: usize) -> io::Result<()> {
     let lines: Vec<_> =
         (0..jobs).map(|it| format!("0 2 * * * /usr/bin/สำรองข้อมูล {it} $(date +%F)\n")).collect();
     let text = lines.concat();
-    let mut options = crontab::Options::default();
+    let mut options = cron::Options::default();
     options.week = Some("2026-06-03".into());
-    let analysis = crontab::analyze(&[Input::new("crontab", text.as_bytes())], &options, &|_, _, _| None)
+    let analysis = cron::analyze(&[Input::new("crontab", text.as_bytes())], &options, &|_, _, _| None)
         .map_err(io::Error::other)?;
     assert_eq!(analysis.jobs.len(), jobs);
     assert!(analysis.files[0].diagnostics.len() >= jobs);

@@ -1,11 +1,11 @@
 //! Benchmarks the gradebook on classes of 40 and 400. The grades are asserted; times are only printed.
 
-#[path = "../../crates/levels/tests/levels/gradebook/generator.rs"]
+#[path = "../../crates/labs/exercises/tests/exercises/gradebook/generator.rs"]
 mod generator;
-#[path = "../../crates/levels/tests/levels/gradebook/judge.rs"]
+#[path = "../../crates/labs/exercises/tests/exercises/gradebook/judge.rs"]
 mod judge;
 #[expect(dead_code, reason = "the exercises' own tests use the rest")]
-#[path = "../../crates/levels/tests/levels/level_files.rs"]
+#[path = "../../crates/labs/exercises/tests/exercises/level_files.rs"]
 mod level_files;
 
 use generator::{Medium, class};

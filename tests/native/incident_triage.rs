@@ -4,8 +4,8 @@ use incident::{
     Action, Claim, Complication, Console, DRILLS, FindingKind, GroupKey, Order, ProviderAnswer, Run, Split,
     Status, Step, Strategy, TriageExport, TriageFileKind, VERSION_1_DRILLS, Variant,
 };
-use intake::{Analysis, Input, Join, Ledger, MessageGroup, Options, Reason, Terms, analyze};
 use std::collections::BTreeSet;
+use triage::{Analysis, Input, Join, Ledger, MessageGroup, Options, Reason, Terms, analyze};
 
 /// The features of a variant that can change a decision: the drill, its complications, the kind of report, and a lookup outage.
 fn features(variant: Variant) -> BTreeSet<String> {

@@ -1,7 +1,7 @@
 //! The native tests that cross crates: the course's vectors, and the samples of stored data.
 
 #[expect(dead_code, reason = "the exercises' own tests use the rest")]
-#[path = "../../crates/levels/tests/levels/level_files.rs"]
+#[path = "../../crates/labs/exercises/tests/exercises/level_files.rs"]
 mod level_files;
 
 mod cases;

@@ -12,7 +12,7 @@ from pathlib import Path
 from brokers import Message, Queues, operations, wait_until
 from operator_shell import EXECUTE, ROOT, Shell
 
-INCIDENT = ROOT / "tests/intake/incident"
+INCIDENT = ROOT / "tests/triage/incident"
 
 
 def seed_incident(folder: Path, queues: Queues) -> list[tuple[Message, dict[str, str]]]:

@@ -1,11 +1,11 @@
 //! Tests the exported classes with JavaScript values: valid arguments work, and invalid ones throw a coded error and change nothing.
 
-#[path = "../../crates/bindings/classes/crash_levels.rs"]
-mod crash_levels;
+#[path = "../../crates/bindings/classes/crash_exercises.rs"]
+mod crash_exercises;
 #[path = "../../crates/bindings/classes/lifecycle.rs"]
 mod lifecycle;
 
-use crash_levels::CrashLevelsLab;
+use crash_exercises::CrashLevelsLab;
 use js_sys::{Array, JSON, Object, Reflect, Uint8Array};
 use lifecycle::LifecycleLab;
 use wasm_bindgen::JsValue;

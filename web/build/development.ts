@@ -12,7 +12,7 @@ import { translations } from './translations.ts';
 const RELEASE_FILE = /^(embed\.html|dlq-lab[\w.-]*\.(html|js|zip)|labs\/[\w-]+\.js)$/;
 
 /** The release module that a page waits for. The lesson and the overviews have no manifest, and need the exercises. */
-const moduleOf = (file: string): string => locatedManifests().find(({ id }) => pageFile(id) === file)?.wasm ?? 'levels';
+const moduleOf = (file: string): string => locatedManifests().find(({ id }) => pageFile(id) === file)?.wasm ?? 'exercises';
 
 const withoutReleaseTags = (html: string): string =>
   html.replace(/<meta\s+http-equiv="Content-Security-Policy"[^>]*>/, '').replace(/<link vite-ignore rel="manifest"[^>]*>/, '');

@@ -26,7 +26,7 @@ import { target as targetDirectory } from './target.ts';
 const built = `${targetDirectory}/forms`;
 
 /** The modules that `forms` stands for; the check's is made to be fast, and runs in a worker. */
-const inOne = ['lifecycle', 'levels', 'delivery', 'crash_levels'];
+const inOne = ['lifecycle', 'exercises', 'delivery', 'crash_exercises'];
 
 /** What is asked for, by where it is found. */
 const oneModule = (): Record<string, string> =>

@@ -10,11 +10,11 @@ export interface Rule {
 }
 
 const shown = {
-  holds: 'crates/lifecycle/src/gates.rs',
-  receive_once: 'crates/lifecycle/src/receive.rs',
-  receive_cycle: 'crates/lifecycle/src/receive.rs',
-  redrive: 'crates/lifecycle/src/redrive.rs',
-  consume: 'crates/lifecycle/src/consume.rs',
+  holds: 'crates/labs/lifecycle/src/gates.rs',
+  receive_once: 'crates/labs/lifecycle/src/receive.rs',
+  receive_cycle: 'crates/labs/lifecycle/src/receive.rs',
+  redrive: 'crates/labs/lifecycle/src/redrive.rs',
+  consume: 'crates/labs/lifecycle/src/consume.rs',
 } as const;
 
 export type RuleName = keyof typeof shown;

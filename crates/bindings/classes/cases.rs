@@ -1,8 +1,8 @@
 //! The JavaScript class that grades the triage cases and verifies their codes.
 
 use bindings::{NamedLevels, from_js};
+use exercises::cases::{Answer, AnswerKey};
 use js_sys::Error;
-use levels::cases::{Answer, AnswerKey};
 use wasm_bindgen::prelude::*;
 
 /// The answer keys of the cases. An answer is `redrive`, or the gate that holds the message; anything else is incorrect.

@@ -1,8 +1,8 @@
 //! The JavaScript class of a class poll: its links, the code of each answer, and the result of a pasted chat.
 
 use bindings::{error, to_js};
+use exercises::class::Poll;
 use js_sys::Error;
-use levels::class::Poll;
 use wasm_bindgen::prelude::*;
 
 /// A class poll.

@@ -3,11 +3,11 @@
 use crate::regexp;
 use crate::tool::{self, Files};
 use bindings::{from_js, to_js};
+use config::{Analysis, Fix, FixedFile, Input, Options, Rule, Severity};
 use js_sys::{Array, Error, Uint8Array};
 use report::Language;
 use report::config::{DiagnosticText, Totals, caveat_messages, describe_error, localize, question_message};
 use serde::Serialize;
-use settings::{Analysis, Fix, FixedFile, Input, Options, Rule, Severity};
 use std::collections::BTreeSet;
 use wasm_bindgen::prelude::*;
 
@@ -18,7 +18,7 @@ pub struct ConfigScreen<'a> {
     analysis: Option<&'a Analysis>,
     totals: Option<Totals>,
     /// The error that prevented the analysis; null if it succeeded.
-    error: Option<&'a settings::Error>,
+    error: Option<&'a config::Error>,
     en: ConfigMessages,
     th: ConfigMessages,
 }
@@ -46,12 +46,12 @@ struct ConfigRule {
     explanation: &'static str,
 }
 
-/// The inputs and outcome of `settings::analyze`.
+/// The inputs and outcome of `config::analyze`.
 #[wasm_bindgen]
 pub struct ConfigAnalyzer {
     files: Files,
     options: Options,
-    outcome: Result<Analysis, settings::Error>,
+    outcome: Result<Analysis, config::Error>,
 }
 
 #[wasm_bindgen]
@@ -63,18 +63,18 @@ impl ConfigAnalyzer {
     #[wasm_bindgen(constructor)]
     pub fn new(names: Vec<String>, contents: Vec<Uint8Array>, options: JsValue) -> Result<Self, Error> {
         let (files, options) = (Files::new(names, contents), from_js(options)?);
-        let outcome = settings::analyze_with_regex(&files.inputs(), &options, regexp::compile);
+        let outcome = config::analyze_with_regex(&files.inputs(), &options, regexp::compile);
         Ok(ConfigAnalyzer { files, options, outcome })
     }
 
     /// The Terraform that a share link encodes, if the link is valid.
     pub fn text_of(link: &str) -> Option<String> {
-        settings::text_of(link)
+        config::text_of(link)
     }
 
     /// The size limit in bytes for a file that begins with the bytes `start`.
     pub fn size_limit(start: &[u8]) -> usize {
-        settings::size_limit(start)
+        config::size_limit(start)
     }
 
     /// Returns the files in `rejected` (those that failed `is_relevant`) that the accepted files import or include.
@@ -84,7 +84,7 @@ impl ConfigAnalyzer {
         mut rejected: Vec<String>,
     ) -> Vec<String> {
         let paths: Vec<_> = rejected.iter().map(String::as_str).collect();
-        let found: BTreeSet<_> = settings::referenced_files(&Files::new(names, contents).inputs(), &paths)
+        let found: BTreeSet<_> = config::referenced_files(&Files::new(names, contents).inputs(), &paths)
             .into_iter()
             .map(str::to_owned)
             .collect();
@@ -94,12 +94,12 @@ impl ConfigAnalyzer {
 
     /// Whether a file found in a folder should be read, judging by its name alone.
     pub fn is_candidate(name: &str) -> bool {
-        settings::is_candidate(name)
+        config::is_candidate(name)
     }
 
     /// Whether a file found in a folder may be part of a queue's config, judging by its name and contents.
     pub fn is_relevant(name: &str, bytes: &[u8]) -> bool {
-        settings::is_relevant(&Input::new(name, bytes))
+        config::is_relevant(&Input::new(name, bytes))
     }
 
     /// A file's text, as the checker reads it.
@@ -158,9 +158,8 @@ impl ConfigAnalyzer {
     /// # Errors
     /// When the analysis fails, or two inputs have the same name.
     pub fn apply_fixes(&self) -> Result<Array, Error> {
-        let fixed =
-            settings::apply_fixes_with_regex(&self.distinct_inputs()?, &self.options, regexp::compile)
-                .map_err(|it| failure(&it))?;
+        let fixed = config::apply_fixes_with_regex(&self.distinct_inputs()?, &self.options, regexp::compile)
+            .map_err(|it| failure(&it))?;
         Ok(Array::of3(&file_entries(&fixed.files), &to_js(&fixed.applied)?, &to_js(&fixed.analysis)?))
     }
 
@@ -215,7 +214,7 @@ impl ConfigAnalyzer {
     }
 }
 
-fn failure(error: &settings::Error) -> Error {
+fn failure(error: &config::Error) -> Error {
     tool::failure(error.code(), &describe_error(error, Language::En), Some(&error.file), Some(error.line))
 }
 

@@ -1,8 +1,8 @@
 //! The JavaScript class of the crash point exercises, which are graded by replay.
 
 use bindings::{NamedLevels, named_levels, to_js};
+use exercises::crash::Level;
 use js_sys::Error;
-use levels::crash::Level;
 use wasm_bindgen::prelude::*;
 
 named_levels! {

@@ -2,9 +2,9 @@
 
 use crate::tool;
 use bindings::{error, from_js, to_js};
-use crontab::{Analysis, Grip, Held};
+use cron::{Analysis, Grip, Held};
 use js_sys::{Error, Function, Reflect, Uint8Array};
-use report::{Language, cron};
+use report::Language;
 use scanner::Encoding;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
@@ -63,7 +63,7 @@ struct Translations {
     th: String,
 }
 
-/// The result of one `crontab::analyze` call.
+/// The result of one `cron::analyze` call.
 #[wasm_bindgen]
 pub struct CronAnalyzer {
     analysis: Analysis,
@@ -90,7 +90,7 @@ impl CronAnalyzer {
             from_js(offsets.ok()?).ok()
         };
         let analysis =
-            crontab::analyze(&files.inputs(), &from_js(options)?, &lookup).map_err(|it| failure(&it))?;
+            cron::analyze(&files.inputs(), &from_js(options)?, &lookup).map_err(|it| failure(&it))?;
         Ok(CronAnalyzer { analysis, grip: None })
     }
 
@@ -115,15 +115,15 @@ impl CronAnalyzer {
         let language: Language = from_js(language)?;
         let Analysis { files, jobs, option_errors, .. } = &self.analysis;
         let files = files.iter().map(|file| FileMessages {
-            system: cron::system_name(file.system, language),
-            diagnostics: file.diagnostics.iter().map(|it| cron::diagnostic(it, language)).collect(),
-            fixes: file.fixes.iter().map(|fix| cron::fix(fix.code, language)).collect(),
+            system: report::cron::system_name(file.system, language),
+            diagnostics: file.diagnostics.iter().map(|it| report::cron::diagnostic(it, language)).collect(),
+            fixes: file.fixes.iter().map(|fix| report::cron::fix(fix.code, language)).collect(),
         });
         let jobs = jobs.iter().map(|job| JobMessages {
-            description: cron::description(job, language),
-            notes: cron::job_notes(job, language),
+            description: report::cron::description(job, language),
+            notes: report::cron::job_notes(job, language),
         });
-        let option_errors = option_errors.iter().map(|it| cron::error(it, language)).collect();
+        let option_errors = option_errors.iter().map(|it| report::cron::error(it, language)).collect();
         to_js(&CronMessages { files: files.collect(), jobs: jobs.collect(), option_errors })
     }
 
@@ -156,7 +156,7 @@ impl CronAnalyzer {
     /// `bad_argument` for an unknown format or option.
     pub fn report(&self, format: JsValue, options: JsValue) -> Result<String, Error> {
         tool::report(format, options, |format, options, out| {
-            cron::write(&self.analysis, format, options, out)
+            report::cron::write(&self.analysis, format, options, out)
         })
     }
 }
@@ -168,9 +168,11 @@ pub fn decode_utf16(bytes: &[u8]) -> Option<String> {
     (decoded.encoding != Encoding::Utf8).then(|| decoded.text.into_owned())
 }
 
-fn failure(cause: &crontab::Error) -> Error {
-    let messages =
-        Translations { en: cron::error(cause, Language::En), th: cron::error(cause, Language::Th) };
+fn failure(cause: &cron::Error) -> Error {
+    let messages = Translations {
+        en: report::cron::error(cause, Language::En),
+        th: report::cron::error(cause, Language::Th),
+    };
     let thrown = error::coded(cause.code());
     thrown.set_message(&messages.en);
     let detail = Failure { code: cause.code(), file: cause.file(), line: cause.line(), messages };

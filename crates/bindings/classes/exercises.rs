@@ -1,10 +1,10 @@
 //! The JavaScript class of the lifecycle exercises, which are graded by replay.
 
 use bindings::{NamedLevels, error, from_js, to_js};
+use exercises::custom::{CustomExercise, ExerciseError};
+use exercises::scenes::{late_redrive, review_note};
+use exercises::{Graded, Level, Submission};
 use js_sys::{Array, Error, JSON};
-use levels::custom::{CustomExercise, ExerciseError};
-use levels::scenes::{late_redrive, review_note};
-use levels::{Graded, Level, Submission};
 use wasm_bindgen::prelude::*;
 
 /// A built-in or custom exercise. Sharing one type gives the module a single copy of the code that verifies a roster.
@@ -137,7 +137,7 @@ impl LevelsLab {
     /// Extracts the completion codes and the pass codes of coding exercises from a text. Returns them one per line.
     #[wasm_bindgen(js_name = findCodes)]
     pub fn find_codes(text: &str) -> String {
-        levels::find_codes(text).join("\n")
+        exercises::find_codes(text).join("\n")
     }
 
     /// Returns the text that a student hands in; undefined if the name is empty, or the name or the ID is too long.
@@ -146,7 +146,7 @@ impl LevelsLab {
     /// Throws when the seed is not a 32-bit integer.
     #[wasm_bindgen(js_name = handIn)]
     pub fn hand_in(name: &str, id: &str, codes: &str, seed: JsValue) -> Result<Option<String>, Error> {
-        Ok(levels::hand_in::write(name, id, codes, from_js(seed)?).map(|lines| lines.join("\n")))
+        Ok(exercises::hand_in::write(name, id, codes, from_js(seed)?).map(|lines| lines.join("\n")))
     }
 
     /// Verifies the completion codes in a pasted list. Returns the rows of the teacher's results table.

@@ -1,8 +1,8 @@
 //! The JavaScript class of the queue and log exercises, which are graded by simulating the learner's fix.
 
 use bindings::{NamedLevels, named_levels, to_js};
+use exercises::flow::Level;
 use js_sys::Error;
-use levels::flow::Level;
 use wasm_bindgen::prelude::*;
 
 named_levels! {

@@ -1,9 +1,9 @@
 //! The JavaScript class of the gradebook.
 
 use bindings::{from_js, to_js};
+use exercises::Verdict;
+use exercises::gradebook::{Gradebook, MAX_BYTES, MAX_LINES, MAX_STUDENTS};
 use js_sys::Error;
-use levels::Verdict;
-use levels::gradebook::{Gradebook, MAX_BYTES, MAX_LINES, MAX_STUDENTS};
 use wasm_bindgen::prelude::*;
 
 /// The gradebook for the most recently read input; empty before the first read and after a failed one.

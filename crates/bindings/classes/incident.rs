@@ -65,6 +65,6 @@ impl DrillLab {
     /// # Errors
     /// Only if JavaScript cannot allocate the result.
     pub fn roster(text: &str) -> Result<JsValue, Error> {
-        to_js(&levels::drills::verify(text))
+        to_js(&exercises::drills::verify(text))
     }
 }

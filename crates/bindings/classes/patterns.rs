@@ -1,8 +1,8 @@
 //! The JavaScript classes of the messaging patterns and their exercises.
 
 use bindings::{NamedLevels, error, named_levels, to_js};
+use exercises::patterns::PatternExercise;
 use js_sys::Error;
-use levels::patterns::PatternExercise;
 use machine::Linked as _;
 use patterns::{Design, Lab};
 use wasm_bindgen::prelude::*;

@@ -12,8 +12,8 @@ extern "C" {
     fn test(this: &RegExp, text: &str) -> bool;
 }
 
-/// Compiles a pattern, or returns `None` for a syntax error. This is a [`settings::RegexEngine`].
-pub fn compile(source: &str, flags: &str) -> Option<settings::RegexMatcher> {
+/// Compiles a pattern, or returns `None` for a syntax error. This is a [`config::RegexEngine`].
+pub fn compile(source: &str, flags: &str) -> Option<config::RegexMatcher> {
     let regex = RegExp::new(source, flags).ok()?;
     Some(Box::new(move |text| regex.test(text)))
 }

@@ -1,8 +1,8 @@
 //! The JavaScript class of the timer, clock and workflow exercises, which are graded by replay.
 
 use bindings::{NamedLevels, named_levels, to_js};
+use exercises::schedule::{ClaimDesign, Level};
 use js_sys::Error;
-use levels::schedule::{ClaimDesign, Level};
 use wasm_bindgen::prelude::*;
 
 named_levels! {

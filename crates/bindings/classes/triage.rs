@@ -2,15 +2,15 @@
 
 use crate::tool::{self, Files};
 use bindings::{error, from_js, to_js};
-use intake::{Analysis, Flaw, Join, Ledger, LedgerMatches, Options, Place, Terms};
 use js_sys::{Error, Uint8Array};
 use lifecycle::Gate;
 use report::Language;
 use scanner::Input;
 use serde::Serialize;
+use triage::{Analysis, Flaw, Join, Ledger, LedgerMatches, Options, Place, Terms};
 use wasm_bindgen::prelude::*;
 
-/// The result of [`intake::analyze()`].
+/// The result of [`triage::analyze()`].
 #[wasm_bindgen]
 pub struct TriageAnalyzer(pub(crate) Analysis<'static>);
 
@@ -163,7 +163,7 @@ impl TriageAnalyzer {
         options.joins =
             joins.inputs().into_iter().map(Join::parse).collect::<Result<_, _>>().map_err(failure)?;
         require_named_files(&options)?;
-        Ok(TriageAnalyzer(intake::analyze(&files.inputs(), &options).map_err(failure)?.into_owned()))
+        Ok(TriageAnalyzer(triage::analyze(&files.inputs(), &options).map_err(failure)?.into_owned()))
     }
 }
 
@@ -186,6 +186,6 @@ pub(crate) fn no_such_message() -> Error {
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "`map_err` passes it by value")]
-pub(crate) fn failure(error: intake::Error) -> Error {
+pub(crate) fn failure(error: triage::Error) -> Error {
     tool::failure(error.code(), &report::triage::error(&error, Language::En), error.file(), error.line())
 }

@@ -3,9 +3,9 @@
 use crate::tool::{self, Files};
 use crate::triage::{TriageAnalyzer, failure, no_such_message};
 use bindings::{from_js, to_js};
-use intake::Analysis;
 use js_sys::{Error, Map, Uint8Array};
 use report::Language;
+use triage::Analysis;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]

@@ -1,6 +1,6 @@
 //! The JavaScript class of the 3D view's renderer. It takes the scene as plain numbers and draws on demand.
 
-use stage::{Aim, Canvas, Colours, Frame, Picture, View};
+use view3d::{Aim, Canvas, Colours, Frame, Picture, View};
 use wasm_bindgen::prelude::*;
 
 /// A canvas that shows the 3D view.

@@ -1,8 +1,8 @@
 //! The JavaScript class of the 3D view's exercises, which are graded by replay.
 
 use bindings::{NamedLevels, named_levels, to_js};
+use exercises::walls::Level;
 use js_sys::Error;
-use levels::walls::Level;
 use wasm_bindgen::prelude::*;
 
 named_levels! {

@@ -4,5 +4,5 @@
 pub mod regexp;
 #[path = "../classes/tool.rs"]
 pub mod tool;
-#[path = "../classes/settings.rs"]
-pub mod settings;
+#[path = "../classes/config.rs"]
+pub mod config;

@@ -2,5 +2,5 @@
 
 #[path = "../classes/tool.rs"]
 pub mod tool;
-#[path = "../classes/crontab.rs"]
-pub mod crontab;
+#[path = "../classes/cron.rs"]
+pub mod cron;

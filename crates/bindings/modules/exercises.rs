@@ -1,6 +1,6 @@
 //! The lifecycle exercises, with their lab.
 
-#[path = "../classes/levels.rs"]
-pub mod levels;
+#[path = "../classes/exercises.rs"]
+pub mod exercises;
 #[path = "../classes/lifecycle.rs"]
 pub mod lifecycle;

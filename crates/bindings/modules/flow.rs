@@ -2,7 +2,7 @@
 
 #[path = "../classes/flow.rs"]
 pub mod flow;
-#[path = "../classes/flow_levels.rs"]
-pub mod flow_levels;
+#[path = "../classes/flow_exercises.rs"]
+pub mod flow_exercises;
 #[path = "../classes/flow_track.rs"]
 pub mod flow_track;

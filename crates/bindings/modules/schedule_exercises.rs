@@ -2,8 +2,8 @@
 
 #[path = "../classes/clocks.rs"]
 pub mod clocks;
-#[path = "../classes/schedule_levels.rs"]
-pub mod schedule_levels;
+#[path = "../classes/schedule_exercises.rs"]
+pub mod schedule_exercises;
 #[path = "../classes/timers.rs"]
 pub mod timers;
 #[path = "../classes/workflow.rs"]

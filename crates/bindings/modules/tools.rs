@@ -8,7 +8,7 @@ pub mod tool;
 pub mod triage;
 #[path = "../classes/triage_page/mod.rs"]
 pub mod triage_page;
-#[path = "../classes/crontab.rs"]
-pub mod crontab;
-#[path = "../classes/settings.rs"]
-pub mod settings;
+#[path = "../classes/cron.rs"]
+pub mod cron;
+#[path = "../classes/config.rs"]
+pub mod config;

@@ -3,5 +3,5 @@
 // Link `bindings` for its allocator, which is smaller than the default one.
 use bindings as _;
 
-#[path = "../classes/stage.rs"]
-pub mod stage;
+#[path = "../classes/view3d.rs"]
+pub mod view3d;

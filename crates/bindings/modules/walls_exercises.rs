@@ -2,5 +2,5 @@
 
 #[path = "../classes/walls.rs"]
 pub mod walls;
-#[path = "../classes/walls_levels.rs"]
-pub mod walls_levels;
+#[path = "../classes/walls_exercises.rs"]
+pub mod walls_exercises;

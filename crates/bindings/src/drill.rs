@@ -18,6 +18,6 @@ pub struct DrillView {
 impl DrillView {
     /// The view of a run.
     pub fn new(run: &Run, query: &Query, refusal: Option<Refusal>) -> Self {
-        DrillView { screen: run.screen(query), refusal, code: levels::drills::code(run) }
+        DrillView { screen: run.screen(query), refusal, code: exercises::drills::code(run) }
     }
 }

@@ -18,7 +18,7 @@
 //! - **A malformed object is rejected without details.** Formatting serde's error messages would add 11 KB to a module.
 //! - **Core crates avoid functions with large panic messages**: slicing a string by byte range (`text[a..b]`) and substring
 //!   search (`contains`, `replace`). They add 3 KB to a module. Use `get`, `split_once` with a character, or `chars` instead.
-//!   The larger parsers, such as `intake`, do use them.
+//!   The larger parsers, such as `triage`, do use them.
 //! - **`wasm-opt` runs without `--all-features`**, which would emit encodings that browsers do not support yet.
 
 mod convert;

@@ -1,8 +1,8 @@
 //! A set of exercises for any lab: lookup by name, grading, and creating and verifying completion codes.
 
 use crate::convert::{from_js, to_js};
+use exercises::{Code, Graded, Submission, roster};
 use js_sys::Error;
-use levels::{Code, Graded, Submission, roster};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;

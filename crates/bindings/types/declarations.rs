@@ -12,24 +12,24 @@ const FILES: &[(&str, &str)] = &[
     ("codecheck::handler::", "code-handler"),
     ("codecheck::", "code"),
     ("delivery::", "delivery"),
-    ("report::config::", "settings"),
-    ("types::config::", "settings"),
+    ("report::config::", "config"),
+    ("types::config::", "config"),
     ("flow::", "flow"),
     ("bindings::drill::", "incident"),
     ("incident::", "incident"),
-    ("intake::", "intake"),
-    ("types::triage::", "intake"),
-    ("types::triage_page::", "intake"),
-    ("bindings::named_levels::", "levels"),
-    ("levels::scenes::", "lesson-scenes"),
-    ("levels::outside::", "outside"),
-    ("levels::crash::", "crash-levels"),
-    ("levels::flow::", "flow-levels"),
-    ("levels::gradebook::", "gradebook"),
-    ("levels::patterns::", "pattern-exercises"),
-    ("levels::schedule::", "schedule-levels"),
-    ("levels::walls::", "walls-levels"),
-    ("levels::", "levels"),
+    ("triage::", "triage"),
+    ("types::triage::", "triage"),
+    ("types::triage_page::", "triage"),
+    ("bindings::named_levels::", "exercises"),
+    ("exercises::scenes::", "lesson-scenes"),
+    ("exercises::outside::", "outside"),
+    ("exercises::crash::", "crash-exercises"),
+    ("exercises::flow::", "flow-exercises"),
+    ("exercises::gradebook::", "gradebook"),
+    ("exercises::patterns::", "pattern-exercises"),
+    ("exercises::schedule::", "schedule-exercises"),
+    ("exercises::walls::", "walls-exercises"),
+    ("exercises::", "exercises"),
     ("lifecycle::check::walls::", "walls"),
     ("lifecycle::check::", "check"),
     ("lifecycle::", "lifecycle"),
@@ -37,14 +37,14 @@ const FILES: &[(&str, &str)] = &[
     ("patterns::", "patterns"),
     ("schedule::bulk::", "bulk"),
     ("schedule::clocks::", "clocks"),
-    ("crontab::", "crontab"),
-    ("types::cron::", "crontab"),
+    ("cron::", "cron"),
+    ("types::cron::", "cron"),
     ("report::", "report"),
     ("schedule::periodic::", "periodic"),
     ("schedule::timers::", "timers"),
     ("schedule::workflow::", "workflow"),
     ("schedule::", "schedule"),
-    ("settings::", "settings"),
+    ("config::", "config"),
 ];
 
 /// The declarations of all output files.
@@ -172,7 +172,12 @@ impl TypeVisitor for Visitor<'_> {
     fn visit<T: TS + 'static + ?Sized>(&mut self) {
         let path = type_name::<T>().split('<').next().unwrap_or_default();
         // Built-in types such as numbers and lists need no declaration.
-        let Some((_, file)) = FILES.iter().find(|(module, _)| path.starts_with(module)) else { return };
+        if T::output_path().is_none() {
+            return;
+        }
+        let Some((_, file)) = FILES.iter().find(|(module, _)| path.starts_with(module)) else {
+            panic!("`{path}` has no TypeScript file. Add its module to `FILES` in {}.", file!());
+        };
         let Visitor { declarations, user } = self;
         let name = T::ident(&declarations.config);
         if let Some(user) = user.filter(|user| user != file) {

@@ -4,11 +4,11 @@
 pub mod regexp;
 #[path = "../classes/tool.rs"]
 pub mod tool;
-#[path = "../classes/crontab.rs"]
+#[path = "../classes/cron.rs"]
 pub mod cron;
 mod declarations;
 mod layout;
-#[path = "../classes/settings.rs"]
+#[path = "../classes/config.rs"]
 pub mod config;
 #[path = "../classes/triage.rs"]
 mod triage;
@@ -25,8 +25,8 @@ fn main() -> std::io::Result<()> {
     let folder = folder.ok_or_else(|| std::io::Error::other("say into which folder"))?;
     let mut all = Declarations::new();
     for declare in [
-        clocks, timers, workflow, periodic, crontab, delivery, flow, intake, lifecycle, levels, settings,
-        code, patterns, incident,
+        clocks, timers, workflow, periodic, cron, delivery, flow, triage, lifecycle, exercises, config, code,
+        patterns, incident,
     ] {
         declare(&mut all);
     }
@@ -59,8 +59,8 @@ fn patterns(to: &mut Declarations) {
     to.names("patterns", "Choice", choices().map(|(_, choice)| choice));
     to.list("patterns", "patternNames", "PatternName");
     to.add::<patterns::Screen>();
-    to.add::<levels::patterns::Grade>();
-    to.add::<levels::patterns::PatternExercise>();
+    to.add::<exercises::patterns::Grade>();
+    to.add::<exercises::patterns::PatternExercise>();
 }
 
 fn clocks(to: &mut Declarations) {
@@ -106,15 +106,15 @@ fn periodic(to: &mut Declarations) {
     to.list("periodic", "faults", "FaultName");
 }
 
-fn settings(to: &mut Declarations) {
-    to.add::<settings::Analysis>();
-    to.add::<settings::Options>();
+fn config(to: &mut Declarations) {
+    to.add::<::config::Analysis>();
+    to.add::<::config::Options>();
     to.add::<config::ConfigScreen<'static>>();
 }
 
-fn crontab(to: &mut Declarations) {
-    to.add::<crontab::Analysis>();
-    to.add::<crontab::Options>();
+fn cron(to: &mut Declarations) {
+    to.add::<::cron::Analysis>();
+    to.add::<::cron::Options>();
     to.add::<cron::CronMessages>();
     to.add::<cron::Failure<'static>>();
     to.add::<cron::Preview>();
@@ -162,7 +162,7 @@ fn flow(to: &mut Declarations) {
     to.list("flow", "series", "Series");
 }
 
-fn intake(to: &mut Declarations) {
+fn triage(to: &mut Declarations) {
     to.add::<triage::TriageResult<'static>>();
     to.add::<triage::TriageGate>();
     to.add::<triage_page::screen::TriageScreen>();
@@ -188,34 +188,34 @@ fn lifecycle(to: &mut Declarations) {
     to.list("walls", "lanes", "Lane");
 }
 
-fn levels(to: &mut Declarations) {
+fn exercises(to: &mut Declarations) {
     // An exercise's possible endings exclude the states of an unfinished run.
     let is_end = |name: &String| !["sent", "running"].contains(&name.as_str());
     let verdicts =
         [to.names_of::<timers::Verdict>(), to.names_of::<clocks::Fate>(), to.names_of::<workflow::Verdict>()];
-    to.names("schedule-levels", "EndName", verdicts.concat().into_iter().filter(is_end));
-    to.take("flow-levels", "flow", ["InterventionName", "Parameter", "Scene"]);
-    to.add::<GradeView<levels::Grade>>();
-    to.add::<levels::Grade>();
-    to.add::<levels::Level>();
-    to.add::<levels::NoteForm>();
-    to.add::<levels::Row>();
-    to.add::<levels::scenes::ExpiryCheck>();
-    to.add::<levels::scenes::LateRedrive>();
-    to.add::<levels::scenes::NoteReview>();
-    to.add::<levels::class::PollResult>();
-    to.add::<levels::class::PollView>();
-    to.add::<levels::crash::Grade>();
-    to.add::<levels::crash::Level>();
-    to.add::<levels::flow::Grade>();
-    to.add::<levels::flow::Level>();
-    to.add::<levels::gradebook::Catalog>();
-    to.add::<levels::gradebook::Options>();
-    to.add::<levels::gradebook::Reading>();
-    to.add::<levels::gradebook::Refusal>();
-    to.add::<levels::gradebook::Table>();
-    to.add::<levels::schedule::Grade>();
-    to.add::<levels::schedule::Level>();
-    to.add::<levels::walls::Grade>();
-    to.add::<levels::walls::Level>();
+    to.names("schedule-exercises", "EndName", verdicts.concat().into_iter().filter(is_end));
+    to.take("flow-exercises", "flow", ["InterventionName", "Parameter", "Scene"]);
+    to.add::<GradeView<exercises::Grade>>();
+    to.add::<exercises::Grade>();
+    to.add::<exercises::Level>();
+    to.add::<exercises::NoteForm>();
+    to.add::<exercises::Row>();
+    to.add::<exercises::scenes::ExpiryCheck>();
+    to.add::<exercises::scenes::LateRedrive>();
+    to.add::<exercises::scenes::NoteReview>();
+    to.add::<exercises::class::PollResult>();
+    to.add::<exercises::class::PollView>();
+    to.add::<exercises::crash::Grade>();
+    to.add::<exercises::crash::Level>();
+    to.add::<exercises::flow::Grade>();
+    to.add::<exercises::flow::Level>();
+    to.add::<exercises::gradebook::Catalog>();
+    to.add::<exercises::gradebook::Options>();
+    to.add::<exercises::gradebook::Reading>();
+    to.add::<exercises::gradebook::Refusal>();
+    to.add::<exercises::gradebook::Table>();
+    to.add::<exercises::schedule::Grade>();
+    to.add::<exercises::schedule::Level>();
+    to.add::<exercises::walls::Grade>();
+    to.add::<exercises::walls::Level>();
 }

@@ -43,7 +43,7 @@ class Server:
             if has_job:
                 reply = self.start(*json.loads(self.requests.readline()))
             else:
-                folder = os.path.realpath(f"{__file__}/../../../codecheck/runtime")
+                folder = os.path.realpath(f"{__file__}/../../../tools/codecheck/runtime")
                 reply = self.start(read(f"{folder}/lifecycle.py"), read(self.path), read(f"{folder}/set_order.py"))
             self.busy_since = None
             for line in self.requests:

@@ -43,25 +43,25 @@
 
 pub use canonical;
 pub use codecheck;
-pub use crontab;
+pub use config;
+pub use cron;
 pub use delivery;
+pub use exercises;
 pub use flow;
 pub use incident;
-pub use intake;
-pub use levels;
 pub use lifecycle;
 pub use machine;
 pub use patterns;
 pub use report;
 pub use scanner;
 pub use schedule;
-pub use settings;
+pub use triage;
 
-// The names that the site and the CLI use.
-pub use crontab as cron;
-pub use intake as triage;
-pub use levels as exercises;
-pub use settings as config;
+// The second names in the table above, which are promised too.
+pub use config as settings;
+pub use cron as crontab;
+pub use exercises as levels;
+pub use triage as intake;
 
 pub mod command;
 pub mod host;

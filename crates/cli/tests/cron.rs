@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-const FILES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/schedules");
+const FILES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cron/schedules");
 
 struct Run {
     status: i32,
@@ -72,7 +72,7 @@ fn schedule_files_give_the_expected_results() {
                 _ => assert_eq!(&actual[key], value, "{key} of {file}{text}"),
             }
         }
-        let system = crontab::System::from_id(report["files"][0]["system"].as_str().unwrap()).unwrap();
+        let system = cron::System::from_id(report["files"][0]["system"].as_str().unwrap()).unwrap();
         let system = report::cron::system_name(system, report::Language::En);
         assert!(text.starts_with(&format!(": {system}, ")), "{file}{text}");
     }
@@ -255,9 +255,9 @@ fn each_spelling_of_yamls_null_is_no_time_zone_unless_it_is_quoted() {
 #[test]
 fn a_lenient_analysis_lists_invalid_options_and_keeps_the_week() {
     let options = json!({"lenient": true, "jobs": [{"job": "1 a", "minutes": 0}, {"job": "1 gone"}, {"job": "1 b", "shift": 5}]});
-    let input = crontab::Input::new("", b"0 2 * * * a\n0 2 * * * b\n");
+    let input = cron::Input::new("", b"0 2 * * * a\n0 2 * * * b\n");
     let analysis =
-        crontab::analyze(&[input], &serde_json::from_value(options).unwrap(), &|_, _, _| None).unwrap();
+        cron::analyze(&[input], &serde_json::from_value(options).unwrap(), &|_, _, _| None).unwrap();
     let errors: Vec<_> = analysis.option_errors.iter().map(|it| (it.code(), it.line())).collect();
     assert_eq!((errors, analysis.week.peak.load), (vec![("demand_out_of_range", Some(1))], 2));
     assert_eq!(analysis.held(&analysis.grip(1).unwrap(), 5).load, 2);
@@ -266,8 +266,9 @@ fn a_lenient_analysis_lists_invalid_options_and_keeps_the_week() {
 
 #[test]
 fn every_error_code_has_a_sentence() {
-    let messages: Value = serde_json::from_str(include_str!("../../report/messages/cron.en.json")).unwrap();
-    for code in crontab::Refusal::ALL.iter().map(|refusal| refusal.code()) {
+    let messages: Value =
+        serde_json::from_str(include_str!("../../tools/report/messages/cron.en.json")).unwrap();
+    for code in cron::Refusal::ALL.iter().map(|refusal| refusal.code()) {
         assert!(messages["errors"][code].is_string(), "{code}");
     }
 }

@@ -4,7 +4,7 @@ use crate::cron_projects::{assert_prints, project};
 use std::path::Path;
 use std::process::Command;
 
-const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/schedules/certainty");
+const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cron/schedules/certainty");
 const CRON_JOB: &str =
     "apiVersion: batch/v1\nkind: CronJob\nmetadata: {name: j}\nspec:\n  schedule: {{ .Values.schedule }}\n";
 const BACKUP: &str = "apiVersion: example.io/v1\nkind: Backup\nspec:\n  schedule: {{ .Values.schedule }}\n";

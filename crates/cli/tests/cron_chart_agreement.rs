@@ -15,7 +15,7 @@ const SCHEDULE: &str = "schedule: {{ .Values.at | quote }}";
 const SIX_FIELDS: &str = "at: 0 0 3 * * *\n";
 
 fn case(name: &str) -> PathBuf {
-    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/schedules/charts")).join(name)
+    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cron/schedules/charts")).join(name)
 }
 
 fn with_overlay(directory: TempDir, values: &str) -> TempDir {

@@ -4,7 +4,7 @@ use crate::cron_projects::{assert_prints, project};
 use std::path::{Path, PathBuf};
 
 pub(crate) fn case(name: &str) -> PathBuf {
-    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/schedules/guesses")).join(name)
+    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cron/schedules/guesses")).join(name)
 }
 
 /// Checks the directory, and the file on its own.

@@ -5,9 +5,9 @@ use std::path::Path;
 use std::process::Command;
 use tempfile::TempDir;
 
-const STATUSES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/schedules/statuses");
-const PROJECTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/schedules/projects");
-const NIGHTLY: &str = include_str!("../../../tests/schedules/projects/workflow-glob/nightly.yml");
+const STATUSES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cron/schedules/statuses");
+const PROJECTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cron/schedules/projects");
+const NIGHTLY: &str = include_str!("../../../tests/cron/schedules/projects/workflow-glob/nightly.yml");
 const BROKEN_CRON_JOB: &str = "kind: CronJob\nspec:\n  schedule: [\n";
 
 #[track_caller]

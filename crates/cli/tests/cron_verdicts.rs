@@ -4,7 +4,7 @@ use crate::cron_projects::{assert_prints, project};
 use std::path::{Path, PathBuf};
 
 pub(crate) fn case(name: &str) -> PathBuf {
-    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/schedules/verdicts")).join(name)
+    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cron/schedules/verdicts")).join(name)
 }
 
 /// The report's last line about the result. Notices about skipped files are on standard error, which follows it here.

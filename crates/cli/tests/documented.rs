@@ -41,7 +41,7 @@ const TABLE: &[(&str, Expected)] = &[
     ("triage -", Error("refused")),
     ("triage cli/sqs.json --terms cli/terms.json --plan cli", Error("plan_exists")),
     (
-        "triage intake/holds/pay.json --terms intake/holds/case.terms.json --join intake/holds/case.csv --effect-known",
+        "triage triage/holds/pay.json --terms triage/holds/case.terms.json --join triage/holds/case.csv --effect-known",
         Error("blanket_effect"),
     ),
     (

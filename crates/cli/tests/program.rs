@@ -10,7 +10,7 @@ const TERMS: &str = r#"{"now": "2026-03-14T12:00:00Z", "operation": "body.operat
     "source": "OPS-1", "dead": true, "approved": true, "fixed": true, "schema_supported": true, "effect_known": true, "redrives": 0}"#;
 
 fn sample(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/intake/samples").join(name)
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/triage/samples").join(name)
 }
 
 /// Runs the program in an empty folder, with `input` as its standard input.

@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 
 macro_rules! sample {
     ($name:literal) => {
-        include_str!(concat!("../../../tests/settings/advice/", $name))
+        include_str!(concat!("../../../tests/config/advice/", $name))
     };
 }
 

@@ -3,7 +3,7 @@
 use crate::failure::Outcome;
 use crate::process::{output, program};
 use crate::stages::Lane;
-use crate::{labs, specs, stages};
+use crate::{labs, layers, specs, stages};
 
 const PAGE_SOURCE: &str = "lint types site manual";
 /// Every stage that opens the page, and the static checks of its TypeScript.
@@ -20,27 +20,27 @@ const TEACHING_CRATE: &str = "native judges wasm";
 /// Under `web/src`, `native` is listed where a Rust test reads a file.
 const RULES: [(&str, &[&str]); 36] = [
     // Every lab and every tool is built on these.
-    ("crates/canonical/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
-    ("crates/machine/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
-    ("crates/lifecycle/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
-    // `levels` reads exercises and gradebooks with this crate.
-    ("crates/scanner/", &[EVERY_PAGE, TOOL_CRATE, "wasm"]),
-    ("crates/syntax/", &[TOOL_CRATE, "page wasm"]),
-    ("crates/crontab/", &[TOOL_CRATE, "page wasm"]),
-    ("crates/codecheck/", &[TOOL_CRATE, "code page hosts databases"]),
-    ("crates/intake/", &[TOOL_CRATE]),
-    ("crates/settings/", &[TOOL_CRATE]),
-    ("crates/report/", &[TOOL_CRATE, "code"]),
+    ("crates/base/canonical/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
+    ("crates/base/machine/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
+    ("crates/labs/lifecycle/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
+    // `exercises` reads exercises and gradebooks with this crate.
+    ("crates/base/scanner/", &[EVERY_PAGE, TOOL_CRATE, "wasm"]),
+    ("crates/tools/syntax/", &[TOOL_CRATE, "page wasm"]),
+    ("crates/tools/cron/", &[TOOL_CRATE, "page wasm"]),
+    ("crates/tools/codecheck/", &[TOOL_CRATE, "code page hosts databases"]),
+    ("crates/tools/triage/", &[TOOL_CRATE]),
+    ("crates/tools/config/", &[TOOL_CRATE]),
+    ("crates/tools/report/", &[TOOL_CRATE, "code"]),
     ("crates/cli/check/", &[TOOL_CRATE, "code databases"]),
     ("crates/cli/", &[TOOL_CRATE, "code"]),
-    ("crates/redrive/", &["lint native brokers tools site manual"]),
-    ("crates/delivery/", &[LAB, TEACHING_CRATE, "databases"]),
-    ("crates/patterns/", &[LAB, TEACHING_CRATE, "databases"]),
-    ("crates/schedule/", &[LAB, TEACHING_CRATE, "databases bench"]),
-    ("crates/flow/", &[LAB, TEACHING_CRATE, "databases bench"]),
-    ("crates/incident/", &[LAB, TEACHING_CRATE, "bench"]),
-    ("crates/stage/", &[LAB, "native bench"]),
-    ("crates/levels/", &[EVERY_PAGE, TEACHING_CRATE]),
+    ("crates/tools/redrive/", &["lint native brokers tools site manual"]),
+    ("crates/labs/delivery/", &[LAB, TEACHING_CRATE, "databases"]),
+    ("crates/labs/patterns/", &[LAB, TEACHING_CRATE, "databases"]),
+    ("crates/labs/schedule/", &[LAB, TEACHING_CRATE, "databases bench"]),
+    ("crates/labs/flow/", &[LAB, TEACHING_CRATE, "databases bench"]),
+    ("crates/labs/incident/", &[LAB, TEACHING_CRATE, "bench"]),
+    ("crates/labs/view3d/", &[LAB, "native bench"]),
+    ("crates/labs/exercises/", &[EVERY_PAGE, TEACHING_CRATE]),
     ("crates/bindings/", &[EVERY_PAGE, "wasm"]),
     ("crates/glue/", &[EVERY_PAGE, "vectors wasm"]),
     // The SQL judge takes psycopg from the broker tests' environment.
@@ -95,7 +95,7 @@ pub(crate) fn crates(paths: &[String]) -> Option<Vec<&'static str>> {
     let mut crates: Vec<_> = paths.iter().filter(is_native).map(teaching_crate).collect::<Option<_>>()?;
     crates.first()?;
     // Only these depend on a teaching crate.
-    crates.extend(["levels", "tests"]);
+    crates.extend(["exercises", "tests"]);
     crates.sort_unstable();
     crates.dedup();
     Some(crates)
@@ -110,7 +110,7 @@ pub(crate) fn page_tests(paths: &[String]) -> Option<String> {
             return None;
         }
         if let Some(group) = labs::group_of(path) {
-            let shared = if labs::crate_of(path).is_some() { labs::MODEL_TESTS } else { labs::PAGE_TESTS };
+            let shared = if layers::crate_of(path).is_some() { labs::MODEL_TESTS } else { labs::PAGE_TESTS };
             patterns.extend([group.tests, shared].map(str::to_owned));
         } else {
             let own = stages::ALL.iter().filter(|it| it.lane == Lane::Pages && selected.contains(&it.name));
@@ -143,14 +143,14 @@ fn affected(path: &str) -> Option<Vec<&'static str>> {
         return Some(LAB.split(' ').chain(["manual"]).collect());
     }
     let (_, lists) = RULES.iter().find(|(prefix, _)| path.starts_with(prefix))?;
-    // The tests of `levels` check that every exercise has its text.
+    // The tests of `exercises` check that every exercise has its text.
     let is_exercise_text = path.starts_with("web/src/exercises/") && path.contains("/stories.");
     Some(lists.iter().flat_map(|list| list.split(' ')).chain(is_exercise_text.then_some("native")).collect())
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{RULES, crates, page_tests, stages};
+    use super::{RULES, crates, layers, page_tests, stages};
     use crate::root;
     use crate::stages::names;
 
@@ -166,9 +166,9 @@ mod tests {
     fn a_core_crate_or_an_unknown_path_selects_every_stage() {
         let all = names().collect::<Vec<_>>().join(" ");
         for path in [
-            "crates/machine/src/link.rs",
-            "crates/lifecycle/src/gates.rs",
-            "crates/intake/Cargo.toml",
+            "crates/base/machine/src/link.rs",
+            "crates/labs/lifecycle/src/gates.rs",
+            "crates/tools/triage/Cargo.toml",
             "crates/xtask/src/ci.rs",
             "new-folder/file.md",
             "rust-toolchain.toml",
@@ -205,30 +205,28 @@ mod tests {
 
     #[test]
     fn the_redrive_script_selects_the_brokers_and_what_contains_it() {
-        assert_eq!(selected(&["crates/redrive/redrive/run.py"]), "lint native brokers site tools manual");
+        assert_eq!(
+            selected(&["crates/tools/redrive/redrive/run.py"]),
+            "lint native brokers site tools manual"
+        );
     }
 
     #[test]
     fn the_brokers_start_for_the_cli_and_for_each_crate_that_its_reports_are_made_of() {
-        let manifest =
-            |name: &str| std::fs::read_to_string(root().join(format!("crates/{name}/Cargo.toml"))).unwrap();
-        let folders = std::fs::read_dir(root().join("crates")).unwrap();
-        let all: Vec<_> = folders.map(|it| it.unwrap().file_name().into_string().unwrap()).collect();
-        let mut used = vec!["report"];
-        for index in 0.. {
-            let Some(manifest) = used.get(index).map(|name| manifest(name)) else { break };
-            let is_dependency =
-                |name: &&String| manifest.lines().any(|it| it.split([' ', '.']).next() == Some(name));
-            let new: Vec<_> =
-                all.iter().filter(is_dependency).filter(|it| !used.contains(&it.as_str())).collect();
-            used.extend(new.into_iter().map(String::as_str));
+        let all = layers::crates().unwrap();
+        let mut used: Vec<_> = all.iter().filter(|it| it.name == "report").collect();
+        let is_used = |used: &[&layers::Crate], name: &str| used.iter().any(|it| it.name == name);
+        while let Some(new) =
+            all.iter().find(|it| !is_used(&used, &it.name) && used.iter().any(|user| user.depends_on(it)))
+        {
+            used.push(new);
         }
-        assert!(["redrive", "intake", "lifecycle"].iter().all(|name| used.contains(name)));
-        for name in all.iter().filter(|name| *name != "xtask") {
-            let folder = format!("crates/{name}/");
+        assert!(["redrive", "triage", "lifecycle"].iter().all(|name| is_used(&used, name)));
+        for layers::Crate { name, folder, .. } in all.iter().filter(|it| it.name != "xtask") {
+            let folder = format!("{folder}/");
             assert!(RULES.iter().any(|(prefix, _)| *prefix == folder), "{name} has no rule");
             let has_brokers = stages(&[folder + "src/lib.rs"]).contains(&"brokers");
-            assert_eq!(has_brokers, name == "cli" || used.contains(&name.as_str()), "{name}");
+            assert_eq!(has_brokers, name == "cli" || is_used(&used, name), "{name}");
         }
     }
 
@@ -237,7 +235,7 @@ mod tests {
         let is_selected = |paths: &[&str], test: &str| {
             page_tests(&owned(paths)).is_none_or(|it| regex_lite::Regex::new(&it).unwrap().is_match(test))
         };
-        let (flow, workflow) = ("crates/flow/src/lib.rs", "page/workflow.spec.ts a crash");
+        let (flow, workflow) = ("crates/labs/flow/src/lib.rs", "page/workflow.spec.ts a crash");
         assert!(is_selected(&[flow], "site/every-lab.spec.ts flow: at every width"));
         assert!(is_selected(&[flow, "README.md"], "manual/manual.spec.ts the links"));
         assert!(!is_selected(&[flow, "README.md", "web/src/labs/lifecycle/words.th.ts"], workflow));
@@ -245,8 +243,8 @@ mod tests {
             "web/src/ui/lab.ts",
             "web/src/labs/lifecycle/gates.ts",
             "web/src/labs/flow/manifest.json",
-            "crates/flow/Cargo.toml",
-            "crates/levels/src/lib.rs",
+            "crates/labs/flow/Cargo.toml",
+            "crates/labs/exercises/src/lib.rs",
             "tests/browser/page/flow.spec.ts",
         ] {
             assert!(is_selected(&[flow, other], workflow), "{other}");
@@ -255,9 +253,11 @@ mod tests {
 
     #[test]
     fn only_a_change_within_teaching_crates_skips_the_native_tests_of_other_crates() {
-        let flow = "crates/flow/src/lib.rs";
-        assert_eq!(crates(&owned(&[flow, "README.md"])), Some(vec!["flow", "levels", "tests"]));
-        for other in ["crates/machine/src/lib.rs", "crates/flow/Cargo.toml", "tests/vectors/lifecycle.json"] {
+        let flow = "crates/labs/flow/src/lib.rs";
+        assert_eq!(crates(&owned(&[flow, "README.md"])), Some(vec!["exercises", "flow", "tests"]));
+        for other in
+            ["crates/base/machine/src/lib.rs", "crates/labs/flow/Cargo.toml", "tests/vectors/lifecycle.json"]
+        {
             assert_eq!(crates(&owned(&[flow, other])), None, "{other}");
         }
     }

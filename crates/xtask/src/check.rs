@@ -1,13 +1,13 @@
-//! The static checks: formatting, lints, tidy rules and types.
+//! The static checks: formatting, lints, tidy rules, layers and types.
 
 use crate::failure::Outcome;
 use crate::process::{cargo, npm_tool, run};
 use crate::setup::WASM;
-use crate::{python, run_in_order, say, tidy, types};
+use crate::{layers, python, run_in_order, say, tidy, types};
 
 /// Runs the linters, fastest first, and stops at the first failure.
 pub(crate) fn lint() -> Outcome {
-    run_in_order(&[format, biome, tidy::tidy, python::check, clippy, rustdoc])
+    run_in_order(&[format, biome, tidy::tidy, layers::check, python::check, clippy, rustdoc])
 }
 
 /// Type-checks the TypeScript against the release modules, and checks that its generated types match the Rust types.
@@ -38,9 +38,9 @@ fn clippy() -> Outcome {
     let features = "--features=conformance/speed,bindings/types";
     let wasm = [
         "--package=bindings",
-        "--package=stage",
+        "--package=view3d",
         "--no-default-features",
-        "--features=bindings/stage",
+        "--features=bindings/view3d",
         "--target",
         WASM,
     ];

@@ -44,10 +44,9 @@ mod tests {
         let manifest = std::fs::read_to_string(root().join("Cargo.toml")).unwrap();
         let members = manifest.split_once("\nmembers = [").unwrap().1.split_once(']').unwrap().0;
         assert!(!members.contains(['*', '?']), "a wildcard fails if the checkout's path has square brackets");
-        for entry in std::fs::read_dir(root().join("crates")).unwrap() {
-            let folder = entry.unwrap().path();
-            let member = format!("\"crates/{}\"", folder.file_name().unwrap().display());
-            assert!(!folder.is_dir() || members.contains(&member), "add {member} to `members`");
+        for package in crate::layers::crates().unwrap() {
+            let member = format!("\"{}\"", package.folder);
+            assert!(members.contains(&member), "add {member} to `members`");
         }
     }
 }

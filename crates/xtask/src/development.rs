@@ -15,7 +15,7 @@ pub(crate) struct Module {
 }
 
 pub(crate) const MAIN_LAB: Module = Module { name: "lifecycle", title: "the main lab", features: "" };
-const COURSE: Module = Module { name: "course", title: "the course", features: "code,later-labs,stage" };
+const COURSE: Module = Module { name: "course", title: "the course", features: "code,later-labs,view3d" };
 const TOOLS: Module = Module { name: "tools", title: "the tools and triage cases", features: "readers" };
 
 /// The modules that compile while the server runs, in the order in which a visitor needs them. They never ship.
@@ -26,7 +26,7 @@ fn substitute(release: &str) -> Option<&'static Module> {
     match release {
         "command" => None,
         "lifecycle" => Some(&MAIN_LAB),
-        "crontab" | "dead_letter" | "settings" => Some(&TOOLS),
+        "cron" | "triage" | "config" => Some(&TOOLS),
         _ => Some(&COURSE),
     }
 }
@@ -92,6 +92,6 @@ mod tests {
     fn only_the_tools_wait_for_the_last_module() {
         let table = status_table(&LATER[1..], "compiling").unwrap();
         let waiting: Vec<_> = table.lines().filter(|line| !line.ends_with(" ready")).collect();
-        assert_eq!(waiting, ["crontab", "dead_letter", "settings"].map(|it| format!("{it} tools compiling")));
+        assert_eq!(waiting, ["config", "cron", "triage"].map(|it| format!("{it} tools compiling")));
     }
 }

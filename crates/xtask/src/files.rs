@@ -34,7 +34,7 @@ pub(crate) fn first_line(file: &str, text: &str) -> Option<String> {
     let (marker, skip) = match name.rsplit('.').next().unwrap_or(name) {
         "rs" => ("//! ", ""),
         // These folders hold sample config files, which are test data.
-        _ if file.starts_with("tests/settings/") || file.starts_with("tests/crontabs/") => return None,
+        _ if file.starts_with("tests/config/") || file.starts_with("tests/cron/crontabs/") => return None,
         "ts" => ("// ", "#!"),
         "css" => ("/* ", ""),
         "md" | "toml" | "gitignore" => ("# ", ""),
@@ -61,7 +61,7 @@ mod tests {
         let has_crlf =
             |file| git(&["-c", "core.autocrlf=true", "cat-file", "--filters", file]).contains("\r\n");
         assert_eq!(
-            [":crates/lifecycle/src/gates.rs", ":tests/crontabs/02-crlf.cron"].map(has_crlf),
+            [":crates/labs/lifecycle/src/gates.rs", ":tests/cron/crontabs/02-crlf.cron"].map(has_crlf),
             [false, true]
         );
     }

@@ -1,5 +1,7 @@
 //! The groups of labs that share code, and the tests that a change inside one group needs.
 
+use crate::layers::crate_of;
+
 pub(crate) struct Group {
     /// Folders of `web/src`.
     folders: &'static [&'static str],
@@ -8,9 +10,9 @@ pub(crate) struct Group {
     pub(crate) tests: &'static str,
 }
 
-/// The crates that no tool uses. The CLI's library only re-exports them, and `stage` not even that.
+/// The crates that no tool uses. The CLI's library only re-exports them, and `view3d` not even that.
 pub(crate) const TEACHING_CRATES: [&str; 7] =
-    ["delivery", "flow", "incident", "levels", "patterns", "schedule", "stage"];
+    ["delivery", "exercises", "flow", "incident", "patterns", "schedule", "view3d"];
 
 /// The page tests that a change in any group's crate needs: one walk of the whole course, and the size limits.
 pub(crate) const MODEL_TESTS: &str = r"course\.spec\.ts th, phone|sizes\.spec";
@@ -35,7 +37,7 @@ const GROUPS: [Group; 9] = [
         crates: &["schedule"],
         tests: "clocks|timers|workflow|periodic|schedule-levels",
     },
-    Group { folders: &["labs/view-3d", "exercises/view-3d"], crates: &["stage"], tests: "walls|3D" },
+    Group { folders: &["labs/view-3d", "exercises/view-3d"], crates: &["view3d"], tests: "walls|3D" },
     Group {
         folders: &["labs/model-checker"],
         crates: &[],
@@ -49,11 +51,6 @@ const GROUPS: [Group; 9] = [
         tests: r"lifecycle|/(accessibility|agent|case-history|diagram|free-play|gate-rings|levels|one-view|operator|scenario|story)\.spec",
     },
 ];
-
-/// The crate that a path is in.
-pub(crate) fn crate_of(path: &str) -> Option<&str> {
-    Some(path.strip_prefix("crates/")?.split_once('/')?.0)
-}
 
 /// The teaching crate that a path is in.
 pub(crate) fn teaching_crate_of(path: &str) -> Option<&'static str> {

@@ -26,6 +26,7 @@ mod build;
 mod serve;
 mod files;
 mod folder_map;
+mod layers;
 mod tidy;
 mod types;
 mod uncompiled;

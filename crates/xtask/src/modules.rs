@@ -27,7 +27,7 @@ struct Group {
 const LABS: Group = Group {
     title: "the labs",
     overrides: &[],
-    features: "later-labs,stage",
+    features: "later-labs,view3d",
     // The compiler has already inlined, so that pass would take half of wasm-opt's time and save only 0.1% of the size.
     // `local-cse` replaces repeated expressions, which compress better than the locals that it adds.
     wasm_opt: &["-Oz", "--skip-pass=inlining-optimizing", "--skip-pass=local-cse"],
@@ -46,7 +46,7 @@ const FAST: Group = Group {
 fn group(module: &str) -> &'static Group {
     match module {
         "check" | "flow" => &FAST,
-        "code" | "command" | "crontab" | "dead_letter" | "settings" => &TOOLS,
+        "code" | "command" | "config" | "cron" | "triage" => &TOOLS,
         _ => &LABS,
     }
 }
@@ -77,7 +77,7 @@ pub(crate) fn embedded() -> Outcome {
     setup::wasm_target()?;
     let (labs, checker) = ("forms", "check");
     let compile_labs = || {
-        // `levels` depends on every teaching crate, but these labs never call the ones below.
+        // `exercises` depends on every teaching crate, but these labs never call the ones below.
         let overrides = &[
             "--config=profile.wasm-small.package.flow.opt-level=0",
             "--config=profile.wasm-small.package.incident.opt-level=0",

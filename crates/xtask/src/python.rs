@@ -21,14 +21,14 @@ const UV: &str = "uv==0.13.15";
 
 /// Scripts that predate the lints.
 const EXEMPT: [&str; 8] = [
-    "tests/intake/commands/run.py",
-    "tests/intake/exports/make/celery_app.py",
-    "tests/intake/exports/make/cloudevents_sdk.py",
-    "tests/intake/exports/make/kafka_mock.py",
-    "tests/intake/exports/make/nats_shop.py",
-    "tests/intake/exports/make/oban_shop.py",
-    "tests/intake/exports/make/rabbitmq.py",
-    "tests/intake/exports/make/sqs_moto.py",
+    "tests/triage/commands/run.py",
+    "tests/triage/exports/make/celery_app.py",
+    "tests/triage/exports/make/cloudevents_sdk.py",
+    "tests/triage/exports/make/kafka_mock.py",
+    "tests/triage/exports/make/nats_shop.py",
+    "tests/triage/exports/make/oban_shop.py",
+    "tests/triage/exports/make/rabbitmq.py",
+    "tests/triage/exports/make/sqs_moto.py",
 ];
 
 fn interpreter() -> PathBuf {
@@ -102,10 +102,9 @@ pub(crate) fn check() -> Outcome {
     )
 }
 
-/// The files in tests/settings, tests/crontabs and tests/schedules are the checkers' inputs, not code of this project.
+/// The files in tests/config and tests/cron are the checkers' inputs, not code of this project.
 fn is_linted(file: &str) -> bool {
-    let is_input =
-        ["tests/settings/", "tests/crontabs/", "tests/schedules/"].iter().any(|it| file.starts_with(it));
+    let is_input = ["tests/config/", "tests/cron/"].iter().any(|it| file.starts_with(it));
     let is_stored = file.starts_with("tests/stored/");
     file.ends_with(".py") && !is_stored && !is_input && !EXEMPT.contains(&file)
 }
@@ -122,12 +121,12 @@ mod tests {
     #[test]
     fn new_files_are_linted_and_only_source_is_type_checked() {
         for (file, expected) in [
-            ("crates/redrive/redrive/run.py", (true, true)),
+            ("crates/tools/redrive/redrive/run.py", (true, true)),
             ("crates/cli/check/adapter.py", (true, true)),
             ("tests/redrive/conftest.py", (true, false)),
-            ("tests/intake/exports/make/new.py", (true, false)),
-            ("tests/intake/exports/make/rabbitmq.py", (false, false)),
-            ("tests/settings/celery.py", (false, false)),
+            ("tests/triage/exports/make/new.py", (true, false)),
+            ("tests/triage/exports/make/rabbitmq.py", (false, false)),
+            ("tests/config/celery.py", (false, false)),
         ] {
             assert_eq!((is_linted(file), is_source(file)), expected, "{file}");
         }

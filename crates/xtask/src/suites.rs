@@ -18,7 +18,7 @@ const CLI: &str = "cli/cli";
 
 /// These suites start first, so that the cores finish at about the same time.
 const LONGEST_SUITES: [&str; 5] =
-    [CLI, "incident/incident", "codecheck/codecheck", "intake/intake", "levels/levels"];
+    [CLI, "incident/incident", "codecheck/codecheck", "triage/triage", "exercises/exercises"];
 
 const UPDATE: &str = "Update crates/xtask/src/suites.rs.";
 
@@ -65,7 +65,7 @@ pub(crate) fn rerun(tests: &[String]) -> Outcome {
 /// The systemd test is selected with `--ignored` instead of a Cargo feature, because a feature would recompile most crates.
 fn slow_selections(has_systemd: bool) -> Vec<(String, Vec<&'static str>)> {
     let listed = SLOW_TESTS.lines().filter(|line| !line.starts_with('#')).filter_map(|it| it.split_once(' '));
-    let systemd = has_systemd.then(|| ("crontab", vec!["systemd::", "--ignored"]));
+    let systemd = has_systemd.then(|| ("cron", vec!["systemd::", "--ignored"]));
     let all = listed.map(|(folder, filter)| (folder, vec![filter])).chain(systemd);
     all.map(|(folder, arguments)| (format!("{folder}/{folder}"), arguments)).collect()
 }

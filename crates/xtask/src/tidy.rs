@@ -2,6 +2,7 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::files::{files, first_line};
+use crate::layers::crate_of;
 use crate::{root, say};
 use regex_lite::Regex;
 use std::sync::LazyLock;
@@ -25,13 +26,13 @@ const RULES: &[Rule] = &[
     Rule {
         pattern: r"web[-_]sys",
         applies_to: |file| {
-            rust(file) && !file.starts_with("crates/stage/") && !file.starts_with("crates/xtask/")
+            rust(file) && !file.starts_with("crates/labs/view3d/") && !file.starts_with("crates/xtask/")
         },
-        reason: "only crates/stage knows the browser's graphics",
+        reason: "only crates/labs/view3d knows the browser's graphics",
     },
     Rule {
         pattern: r"\bf(32|64)\b",
-        applies_to: |file| core(file) && file != "crates/canonical/src/number.rs",
+        applies_to: |file| core(file) && file != "crates/base/canonical/src/number.rs",
         reason: "floats differ between machines; only the file that prints canonical numbers has one",
     },
     Rule {
@@ -90,10 +91,10 @@ fn is_rust_test(file: &str) -> bool {
 }
 
 /// The crates outside the core. Every other crate, including a new one, is a core crate.
-const OUTER: [&str; 5] = ["bindings", "cli", "glue", "stage", "xtask"];
+const OUTER: [&str; 5] = ["bindings", "cli", "glue", "view3d", "xtask"];
 
 fn is_outer(file: &str) -> bool {
-    file.split('/').nth(1).is_some_and(|name| OUTER.contains(&name))
+    crate_of(file).is_some_and(|name| OUTER.contains(&name))
 }
 
 fn core(file: &str) -> bool {
@@ -168,14 +169,14 @@ mod tests {
     #[test]
     fn each_rule_rejects_its_pattern() {
         for (file, line) in [
-            ("crates/lifecycle/src/gates.rs", "use wasm_bindgen::prelude::*;"),
-            ("crates/lifecycle/Cargo.toml", "wasm-bindgen = \"0.2\""),
-            ("crates/lifecycle/src/world.rs", "use std::{fmt, fs};"),
-            ("crates/machine/src/lib.rs", "let x: f64 = 0.0;"),
-            ("crates/bindings/classes/stage.rs", "use web_sys::HtmlCanvasElement;"),
-            ("crates/a-new-one/src/lib.rs", "use std::collections::HashSet;"),
-            ("crates/lifecycle/src/world.rs", "use std::collections::HashMap;"),
-            ("crates/lifecycle/src/world.rs", "std::time::Instant::now()"),
+            ("crates/labs/lifecycle/src/gates.rs", "use wasm_bindgen::prelude::*;"),
+            ("crates/labs/lifecycle/Cargo.toml", "wasm-bindgen = \"0.2\""),
+            ("crates/labs/lifecycle/src/world.rs", "use std::{fmt, fs};"),
+            ("crates/base/machine/src/lib.rs", "let x: f64 = 0.0;"),
+            ("crates/bindings/classes/view3d.rs", "use web_sys::HtmlCanvasElement;"),
+            ("crates/labs/a-new-one/src/lib.rs", "use std::collections::HashSet;"),
+            ("crates/labs/lifecycle/src/world.rs", "use std::collections::HashMap;"),
+            ("crates/labs/lifecycle/src/world.rs", "std::time::Instant::now()"),
             ("web/src/labs/lifecycle/lifecycle-lab.ts", "html`<p>ประตู</p>`"),
             ("web/src/labs/lifecycle/lifecycle-lab.ts", "html`<p>Press redrive</p>`"),
             ("web/src/labs/lifecycle/lifecycle-lab.ts", "if (record.state === 'HELD') {"),
@@ -194,8 +195,8 @@ mod tests {
     fn rules_allow_comments_and_exempt_files() {
         for (file, line) in [
             ("crates/bindings/src/lib.rs", "use wasm_bindgen::prelude::*;"),
-            ("crates/canonical/src/number.rs", "let value: f64 = token.parse().ok()?;"),
-            ("crates/stage/src/canvas.rs", "use web_sys::HtmlCanvasElement;"),
+            ("crates/base/canonical/src/number.rs", "let value: f64 = token.parse().ok()?;"),
+            ("crates/labs/view3d/src/canvas.rs", "use web_sys::HtmlCanvasElement;"),
             ("crates/xtask/src/stamp.rs", "std::fs::read(source)"),
             ("web/src/ui/text/th.ts", "'ประตู'"),
             ("web/src/labs/model-checker/words.th.ts", "'ประตู'"),

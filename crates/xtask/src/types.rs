@@ -12,7 +12,7 @@ const FOLDER: &str = "web/src/core/types";
 
 /// The `types` feature compiles these crates again. Writing types runs none of their logic, so optimizing them would waste time.
 const OPTIMIZED: [&str; 8] =
-    ["codecheck", "crontab", "flow", "incident", "levels", "lifecycle", "machine", "schedule"];
+    ["codecheck", "cron", "flow", "incident", "exercises", "lifecycle", "machine", "schedule"];
 
 /// Regenerates the TypeScript types.
 pub(crate) fn write() -> Outcome {

@@ -48,9 +48,9 @@ mod tests {
 
     #[test]
     fn a_file_with_tests_is_missing_unless_a_program_lists_it() {
-        let (tests, library) = ("crates/machine/tests/toy.rs", "crates/machine/src/lib.rs");
+        let (tests, library) = ("crates/base/machine/tests/toy.rs", "crates/base/machine/src/lib.rs");
         let missing = |rules| missing(vec![tests.into(), library.into()], &sources(rules).collect());
         assert_eq!(missing("a.d: a.rs\n\na.rs:\n"), [tests]);
-        assert_eq!(missing("crates/machine/src/../tests/toy.rs:\n"), [""; 0]);
+        assert_eq!(missing("crates/base/machine/src/../tests/toy.rs:\n"), [""; 0]);
     }
 }

@@ -7,7 +7,7 @@ import { faults } from '../axe.ts';
 import { solutionOf } from '../code-driver.ts';
 import { expect, test, whole } from '../lab.ts';
 
-const exercise = (file: string) => readFileSync(new URL(`../../../crates/codecheck/exercises/${file}`, import.meta.url), 'utf8');
+const exercise = (file: string) => readFileSync(new URL(`../../../crates/tools/codecheck/exercises/${file}`, import.meta.url), 'utf8');
 
 const { verdicts, problems, reasons } = words;
 const correct = solutionOf('ack-order');

@@ -54,7 +54,7 @@ test('the state machine: a broken invariant, then a difference, then a pass', as
   await expect(page.locator('.state.current .name')).toHaveText('READY');
 
   // The first TODO leaves the same invariants broken, so the verdict must say what it did fix.
-  const starter = readFileSync(new URL('../../../crates/codecheck/starters/lifecycle.js', import.meta.url), 'utf8');
+  const starter = readFileSync(new URL('../../../crates/tools/codecheck/starters/lifecycle.js', import.meta.url), 'utf8');
   const firstGates = `if (record.operation_id !== record.original_operation_id) return hold(record, 'operation_id_changed');
   if (bodyHash(record.body) !== record.original_hash) return hold(record, 'body_changed');`;
   const { success_is_intact, redrive_from_quarantine } = words.messages.invariants;

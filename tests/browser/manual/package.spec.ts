@@ -41,7 +41,7 @@ test('what is packed is what belongs', { tag: '@gate' }, () => {
   // Each machine is a file of its own, and each has types that a program can come to.
   const parts = paths.filter((path) => path.startsWith('engine/'));
   expect(parts.filter((path) => !/\.(js|d\.ts)$/.test(path))).toEqual([]);
-  for (const name of ['labs/lifecycle/lifecycle-client', 'headless', 'refused', 'report', 'types/check', 'types/lifecycle', 'types/machine', 'view', 'machines', 'types/intake']) {
+  for (const name of ['labs/lifecycle/lifecycle-client', 'headless', 'refused', 'report', 'types/check', 'types/lifecycle', 'types/machine', 'view', 'machines', 'types/triage']) {
     expect(parts).toContain(`engine/${name}.d.ts`);
   }
 });
@@ -89,7 +89,7 @@ function printed(program: string, ...words: string[]): string[] {
   return stdout.trim().split('\n');
 }
 
-const sample = (name: string) => readFileSync(new URL(`../../intake/samples/${name}`, import.meta.url));
+const sample = (name: string) => readFileSync(new URL(`../../triage/samples/${name}`, import.meta.url));
 
 test('in Node the first example of docs/library.md prints what its comments say', { tag: '@gate' }, () => {
   const [, example = ''] = /```js engine\n(.*?)```/s.exec(contract) ?? [];
@@ -216,7 +216,7 @@ test('every machine runs in Node, and a program ends when it is done', { tag: '@
 });
 
 test('in Node a code of an author’s exercise counts only with that exercise', () => {
-  const exercise = readFileSync(new URL('../../../crates/levels/tests/email-redrive.json', import.meta.url), 'utf8');
+  const exercise = readFileSync(new URL('../../../crates/labs/exercises/tests/email-redrive.json', import.meta.url), 'utf8');
   writeFileSync(
     `${project}/custom.js`,
     `import { verifyCodes } from 'dlq-lab/engine';
@@ -241,7 +241,7 @@ test('in a terminal npx decides on an export, from a file and through a pipe', {
   expect(held.stdout).toContain('Amazon SQS, 1 message: 0 can be redriven, 1 held');
   expect(held.stdout).toContain('pay-7f31');
   expect(held.status).toBe(1);
-  const settings = dlqLab(['config'], readFileSync(new URL('../../settings/11-reserved-one.tf', import.meta.url)));
+  const settings = dlqLab(['config'], readFileSync(new URL('../../config/11-reserved-one.tf', import.meta.url)));
   expect(settings.stderr).toBe('');
   expect(settings.stdout).toContain('[dead_untried]');
   expect(settings.status).toBe(1);

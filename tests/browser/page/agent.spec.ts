@@ -82,7 +82,7 @@ const pasting = testOf('bench');
 pasting('a saved run shows the call alone: what stands around it may hold secrets', async ({ page, opened }) => {
   const words = benchTexts.en;
   await opened();
-  const sample = readFileSync(fileURLToPath(new URL('../../intake/samples/openai-agents-1-run-state.json', import.meta.url)), 'utf8');
+  const sample = readFileSync(fileURLToPath(new URL('../../triage/samples/openai-agents-1-run-state.json', import.meta.url)), 'utf8');
   await replace(page.getByRole('textbox', { name: words.input.label, exact: true }), sample);
   await expect(page.getByRole('region', { name: words.findings.calls })).toContainText('refund_order');
   await expect(page.locator('.message')).toBeVisible();

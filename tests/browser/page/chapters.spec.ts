@@ -52,7 +52,7 @@ test('on a phone only the current chapter is open, and the bar leads to it', asy
 });
 
 test('the map draws no progress until the codes are verified, and still continues', async ({ page }) => {
-  await page.route('**/levels_bg-*.wasm', (route) => route.abort(), { times: 1 });
+  await page.route('**/exercises_bg-*.wasm', (route) => route.abort(), { times: 1 });
   await openWith(page, 'learn.html', {
     'dlq-lab-levels': storedCodes.levels.join('\n'),
     'dlq-lab-course-v1': 'v=4&last=outbox&decision.refund=1',

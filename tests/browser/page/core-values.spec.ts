@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from '@playwright/test';
-import type { TriageResult } from '../../../web/src/core/types/intake.ts';
+import type { TriageResult } from '../../../web/src/core/types/triage.ts';
 import { type PeriodicView, scenes } from '../../../web/src/core/types/periodic.ts';
 import { ledTwice } from '../../../web/src/labs/periodic/day-events.ts';
 import { coreModule as core } from '../core-module.ts';
@@ -13,7 +13,7 @@ const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.u
 test('each sample of a dead letter is read in wasm as it is natively, and only what JSON can say crosses', async () => {
   test.slow();
   const { TriageAnalyzer } = await core('command');
-  const folder = path('../../intake/samples');
+  const folder = path('../../triage/samples');
   const index = JSON.parse(readFileSync(`${folder}/index.json`, 'utf8')) as { file: string; body_sha256: string | null }[];
   for (const { file, body_sha256 } of index) {
     const lab = TriageAnalyzer.withDefaults([file], [readFileSync(`${folder}/${file}`)], new TextEncoder().encode('{}'), undefined, [], []);

@@ -109,7 +109,7 @@ test('a core that does not load says what to ask for, in every kind of lab', asy
 const fixture = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
 for (const [tool, input, place, result] of [
-  ['bench', fixture('intake/samples/sqs-1-standard.json'), '.triage', 'pay-7f31'],
+  ['bench', fixture('triage/samples/sqs-1-standard.json'), '.triage', 'pay-7f31'],
   ['settings', 'resource "aws_sqs_queue" "early" {\n  name = "early"\n}\n', '.verdict', 'early'],
   ['crontab', '0 3 * * * /srv/early\n', '.summary', '/srv/early'],
 ] as const) {

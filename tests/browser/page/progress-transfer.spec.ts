@@ -77,7 +77,7 @@ test('hand-ins from one computer name their students, and the teacher settles wh
   const card = page.locator('#codes');
   await page.goto(`./levels.html?lang=en&solved=${FIRST}`);
   await expect(page.getByText('1 of 13 solved')).toBeVisible();
-  await page.route('**/levels_bg-*.wasm', (route) => route.abort(), { times: 1 });
+  await page.route('**/exercises_bg-*.wasm', (route) => route.abort(), { times: 1 });
   await page.goto('./practice.html?lang=en#codes');
   await page.getByRole('alert').getByRole('button', { name: overview.retry }).click();
   await expect(page.getByText(marks.others(1))).toBeVisible();

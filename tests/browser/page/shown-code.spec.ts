@@ -18,7 +18,7 @@ test('the outbox’s consumer passes the inbox exercise', () => {
     const createShipment = (tx, { account, amount }) => tx.add('balance:' + account, amount);`;
   expectToPass('inbox', `${asCredit}\n${IDEMPOTENT_CONSUMER}`);
   // The exercise lists the core's copy.
-  expect(readFileSync('crates/patterns/src/models/outbox.rs', 'utf8')).toContain(IDEMPOTENT_CONSUMER);
+  expect(readFileSync('crates/labs/patterns/src/models/outbox.rs', 'utf8')).toContain(IDEMPOTENT_CONSUMER);
 });
 
 test('the checklist’s example key passes the idempotency key exercise', () => {

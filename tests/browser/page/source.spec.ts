@@ -25,7 +25,7 @@ test('the line that decided is marked in the file it stands in, with the fact be
     await expect(deciding).toHaveCount(1);
     await expect(deciding).toContainText(part);
     const place = /(.+):(\d+)$/.exec((await shown(lab).locator('.note code').textContent()) ?? '');
-    expect(place?.[1]).toBe(`crates/lifecycle/src/${file}`);
+    expect(place?.[1]).toBe(`crates/labs/lifecycle/src/${file}`);
     const line = readFileSync(`${root}/${place?.[1]}`, 'utf8').split('\n')[Number(place?.[2]) - 1] ?? '';
     expect((await deciding.textContent())?.startsWith(line.trim().slice(0, 20)) || line.includes(part)).toBe(true);
   };

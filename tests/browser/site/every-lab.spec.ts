@@ -69,7 +69,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
     {
       reach: async (page) => {
         const words = benchTexts.en;
-        const sample = fileURLToPath(new URL('../../intake/samples/rabbitmq-1-get-string.json', import.meta.url));
+        const sample = fileURLToPath(new URL('../../triage/samples/rabbitmq-1-get-string.json', import.meta.url));
         await replace(page.getByLabel(words.input.label), readFileSync(sample, 'utf8'));
         await expect(page.locator('.message')).toBeVisible();
         await unfold(page);
@@ -117,7 +117,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
   settings: [
     {
       reach: async (page) => {
-        const pasted = readFileSync(fileURLToPath(new URL('../../settings/04-fifo-two-hours.yaml', import.meta.url)), 'utf8');
+        const pasted = readFileSync(fileURLToPath(new URL('../../config/04-fifo-two-hours.yaml', import.meta.url)), 'utf8');
         await replace(page.getByRole('region', { name: settingsTexts.en.input.title, exact: true }).getByRole('textbox'), pasted);
         await expect(page.locator('.findings > li')).toHaveCount(4);
         await unfold(page);

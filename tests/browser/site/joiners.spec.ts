@@ -24,7 +24,7 @@ async function expectDownload(page: Page, button: string, count: number): Promis
 
 test('the results of a class’s code have only the students’ joiners', async ({ page }) => {
   const starter = (task: string) =>
-    readFileSync(new URL(`../../../crates/codecheck/exercises/${task}.starter.js`, import.meta.url), 'utf8');
+    readFileSync(new URL(`../../../crates/tools/codecheck/exercises/${task}.starter.js`, import.meta.url), 'utf8');
   const tasks = (outline.th.code?.exercises ?? []).filter(({ name }) => name !== 'state-machine');
   const sources = {
     ...Object.fromEntries(tasks.map(({ name }) => [`${name}.js`, starter(name)])),
@@ -40,7 +40,7 @@ test('the results of a class’s code have only the students’ joiners', async 
 });
 
 test('the gradebook’s downloads have only the teacher’s joiners', async ({ page }) => {
-  const exercise = readFileSync(new URL('../../../crates/levels/tests/email-redrive.json', import.meta.url), 'utf8');
+  const exercise = readFileSync(new URL('../../../crates/labs/exercises/tests/email-redrive.json', import.meta.url), 'utf8');
   await open(page, 'teach.html?lang=th');
   const buffer = Buffer.from(exercise.replaceAll(/"title": "[^"]*"/g, `"title": "${OWN}"`));
   await page.locator('#exercise input[type=file]').setInputFiles({ name: 'own.json', mimeType: '', buffer });

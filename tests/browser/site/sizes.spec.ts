@@ -105,7 +105,7 @@ test('a visit to the lesson, with both scenes played, is at most 320 KB', { tag:
   await playScenes(page);
   await whole(page);
   await expect(page.locator('#checklist')).toBeVisible();
-  expect([...files].some((file) => file.startsWith('/assets/levels_bg'))).toBe(true);
+  expect([...files].some((file) => file.startsWith('/assets/exercises_bg'))).toBe(true);
   const total = sum([...files].map(sizeOf));
   console.log(`lesson: whole visit ${total} bytes`);
   expect(total).toBeLessThanOrEqual(320_000);

@@ -70,13 +70,13 @@ const THAI_SYNONYMS: [RegExp, string][] = [
 ];
 
 test('the Thai catalogs of the site and the CLI use one word for each term', () => {
-  const catalogs = ['web/src', 'crates/cli/messages', 'crates/report/messages'].flatMap((folder) =>
+  const catalogs = ['web/src', 'crates/cli/messages', 'crates/tools/report/messages'].flatMap((folder) =>
     readdirSync(path(`../../../${folder}`), { recursive: true, encoding: 'utf8' })
       .filter((file) => /\bth\.(ts|json|md)$/.test(file))
       .map((file) => `${folder}/${file}`),
   );
   expect(catalogs.length).toBeGreaterThan(50);
-  const found = [...catalogs, 'crates/redrive/redrive/text.py'].flatMap((file) => {
+  const found = [...catalogs, 'crates/tools/redrive/redrive/text.py'].flatMap((file) => {
     const text = readFileSync(path(`../../../${file}`), 'utf8');
     return THAI_SYNONYMS.flatMap(([synonym, term]) => text.match(synonym)?.map((word) => `${file}: replace ${word} with ${term}`) ?? []);
   });

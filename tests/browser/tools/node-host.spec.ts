@@ -103,7 +103,7 @@ test('the npm command keeps its status when the pipe closes', async () => {
 
 test('the npm command walks a project and fixes it', () => {
   const cwd = test.info().outputPath('project');
-  const module = new URL('../../settings/findings/06-split-module', import.meta.url);
+  const module = new URL('../../config/findings/06-split-module', import.meta.url);
   for (const name of ['infra', 'build']) fs.cpSync(module, `${cwd}/${name}`, { recursive: true });
   const queues = fs.readFileSync(`${cwd}/infra/queues.tf`, 'utf8');
   fs.writeFileSync(`${cwd}/infra/queues.tf`, queues.replace('var.visibility', '60'));
@@ -121,7 +121,7 @@ test('the npm command walks a project and fixes it', () => {
 
 test('the npm command writes a private plan, stops at Ctrl+C, and finishes the plan when it is run again', async () => {
   const cwd = test.info().outputPath('incident');
-  const [pipe, inputs] = [`${cwd}/plan/bodies/000003.bin`, fileURLToPath(new URL('../../intake/incident', import.meta.url))];
+  const [pipe, inputs] = [`${cwd}/plan/bodies/000003.bin`, fileURLToPath(new URL('../../triage/incident', import.meta.url))];
   const evidence = ['--join', `${inputs}/consumer-log.csv`, '--join', `${inputs}/provider.csv`];
   const args = [terminal, ...triage, `${inputs}/export.json`, ...evidence, '--terms', `${inputs}/terms.json`, '--plan', 'plan'];
   // The command reads an earlier body before it replaces it, so a named pipe there stops it at a known place.

@@ -6,7 +6,7 @@ import type { TriageOptions, TriageRule } from '../../../web/src/entries/engine/
 import { dist } from '../elsewhere.ts';
 import { nativeCli } from '../native-cli.ts';
 
-const incident = fileURLToPath(new URL('../../intake/incident', import.meta.url));
+const incident = fileURLToPath(new URL('../../triage/incident', import.meta.url));
 const file = (name: string) => ({ name, content: readFileSync(`${incident}/${name}`) });
 
 const terms = {

@@ -9,7 +9,7 @@ import { settingsTexts } from '../words.ts';
 
 const words = settingsTexts.en;
 const test = testOf('settings', (page) => expect(page.locator('.verdict h2')).toBeVisible());
-const fixture = (name: string) => readFileSync(new URL(`../../settings/${name}`, import.meta.url), 'utf8');
+const fixture = (name: string) => readFileSync(new URL(`../../config/${name}`, import.meta.url), 'utf8');
 
 const parts = (page: Page) => ({
   field: page.locator('.paste textarea'),

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { benchTexts } from '../words.ts';
 
-export const fixture = (path: string) => readFileSync(new URL(`../../intake/${path}`, import.meta.url), 'utf8');
+export const fixture = (path: string) => readFileSync(new URL(`../../triage/${path}`, import.meta.url), 'utf8');
 
 export const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 export const totals = (page: Page) => page.locator('.result h3');

@@ -16,7 +16,7 @@ import lifecycle_judge
 import mutate
 
 HERE = Path(__file__).resolve().parent
-EXERCISES = HERE.parents[2] / "crates/codecheck/exercises"
+EXERCISES = HERE.parents[2] / "crates/tools/codecheck/exercises"
 LANGUAGES = {"python": [".py"], "javascript": [".js", ".mjs", ".cjs"]}
 KINDS = ["state-machine", "handlers"]
 RUNS = {"state-machine": 40, "handlers": 150}

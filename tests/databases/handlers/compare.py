@@ -17,7 +17,7 @@ from judge import Ruling, judge
 from mutants import mutants
 
 HERE = Path(__file__).resolve().parent
-EXERCISES = HERE.parents[2] / "crates/codecheck/exercises"
+EXERCISES = HERE.parents[2] / "crates/tools/codecheck/exercises"
 
 
 @dataclass

@@ -19,7 +19,7 @@ pub(super) struct Model {
 
 impl Model {
     pub(super) fn start(driver: Driver) -> Self {
-        let runtime = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/codecheck/runtime");
+        let runtime = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/tools/codecheck/runtime");
         Model {
             workers: Process::start(driver, "stand-in", &runtime),
             database: Connections::default(),

@@ -35,15 +35,15 @@ pub(crate) fn load(name: &str) -> Vec<Sample> {
 
 /// The other files of a sample that is part of a project in `settings/cases/`.
 pub(crate) fn project(sample: &Sample) -> Vec<Sample> {
-    let case = sample.name.strip_prefix("settings/cases/").and_then(|it| it.split_once('/'));
-    let mut files = case.map_or_else(Vec::new, |(name, _)| load(&format!("settings/cases/{name}")));
+    let case = sample.name.strip_prefix("config/cases/").and_then(|it| it.split_once('/'));
+    let mut files = case.map_or_else(Vec::new, |(name, _)| load(&format!("config/cases/{name}")));
     files.retain(|it| it.name != sample.name);
     files
 }
 
 /// The inputs of the schedule readers' test table, which covers every scheduler.
 pub(crate) fn schedule_cases() -> Vec<Sample> {
-    let cases = include_str!("../../../crates/crontab/tests/readers.txt").split("\n=== ").skip(1);
+    let cases = include_str!("../../../crates/tools/cron/tests/readers.txt").split("\n=== ").skip(1);
     let inputs = cases.filter_map(|case| case.split_once('\n'));
     inputs
         .map(|(_, input)| Sample { name: "schedule".to_owned(), bytes: format!("{input}\n").into() })

@@ -45,9 +45,9 @@ const NEW_EXPORTS: [&str; 7] = ["agents", "ai-sdk", "langgraph", "otel", "pydant
 impl Target {
     pub(crate) fn samples(self) -> Vec<Sample> {
         let mut samples = match self {
-            Target::Triage | Target::TriageNew => corpus::load("intake"),
-            Target::Cron => [corpus::load("crontabs"), corpus::schedule_cases()].concat(),
-            Target::Config(_) | Target::Source => corpus::load("settings"),
+            Target::Triage | Target::TriageNew => corpus::load("triage"),
+            Target::Cron => [corpus::load("cron/crontabs"), corpus::schedule_cases()].concat(),
+            Target::Config(_) | Target::Source => corpus::load("config"),
         };
         samples.retain(|sample| self.uses(sample));
         samples
@@ -59,8 +59,8 @@ impl Target {
             // Test tables and their statements are not inputs of the tool.
             Target::Triage => {
                 name.matches('/').count() > 1
-                    && !name.starts_with("intake/commands/")
-                    && (Role::of(sample) != Role::Terms || intake::Terms::parse(sample.input()).is_ok())
+                    && !name.starts_with("triage/commands/")
+                    && (Role::of(sample) != Role::Terms || ::triage::Terms::parse(sample.input()).is_ok())
             }
             Target::TriageNew => {
                 Target::Triage.uses(sample)
@@ -68,7 +68,7 @@ impl Target {
                         || NEW_EXPORTS.iter().any(|part| name.contains(part)))
             }
             Target::Config(Some(format)) => {
-                let analysis = settings::analyze(&[sample.input()], &settings::Options::default());
+                let analysis = config::analyze(&[sample.input()], &config::Options::default());
                 analysis.is_ok_and(|it| it.queues.iter().any(|queue| queue.system == format))
             }
             Target::Source => {
@@ -107,7 +107,7 @@ impl Target {
                 let _ = report::triage::plan::write(&analysis, &style, &mut |_, _| Ok(()));
             }
             Target::Cron => {
-                let mut options = crontab::Options::default();
+                let mut options = cron::Options::default();
                 options.now = NOW;
                 options.has_user = rng.below(4) == 0;
                 options.debian = rng.below(2) == 0;
@@ -122,7 +122,7 @@ impl Target {
                             .collect(),
                     )
                 };
-                let result = crontab::analyze(&[sample.input()], &options, &zones);
+                let result = cron::analyze(&[sample.input()], &options, &zones);
                 analyzed();
                 let Ok(analysis) = result else { return false };
                 write_all(|format, output| report::cron::write(&analysis, format, &style, output));
@@ -131,7 +131,7 @@ impl Target {
                 let others =
                     if matches!(self, Target::Source) { corpus::project(sample) } else { Vec::new() };
                 let inputs: Vec<_> = others.iter().chain([sample]).map(Sample::input).collect();
-                let result = settings::analyze(&inputs, &settings::Options::default());
+                let result = config::analyze(&inputs, &config::Options::default());
                 analyzed();
                 let Ok(analysis) = result else { return false };
                 write_all(|format, output| report::config::write(&analysis, format, &style, output));

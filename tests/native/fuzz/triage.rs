@@ -2,14 +2,14 @@
 
 use crate::corpus::Sample;
 use crate::damage::Rng;
-use intake::{Analysis, Error, Join, Ledger, Options, System, Terms};
 use scanner::Input;
+use triage::{Analysis, Error, Join, Ledger, Options, System, Terms};
 
 /// A terms file that favors a redrive, so that messages reach the later gates and the plan.
-const TERMS: &[u8] = include_bytes!("../../intake/regressions/terms.json");
-const RULES: &[u8] = include_bytes!("../../intake/fuzz/rules.terms.json");
-const PROVIDER: &[u8] = include_bytes!("../../intake/incident/provider.csv");
-const INCIDENT: &[u8] = include_bytes!("../../intake/incident/export.json");
+const TERMS: &[u8] = include_bytes!("../../triage/regressions/terms.json");
+const RULES: &[u8] = include_bytes!("../../triage/fuzz/rules.terms.json");
+const PROVIDER: &[u8] = include_bytes!("../../triage/incident/provider.csv");
+const INCIDENT: &[u8] = include_bytes!("../../triage/incident/export.json");
 
 /// The number of bytes of the incident's export to analyze when the sample itself is not an export.
 const INCIDENT_HEAD: usize = 12_000;
@@ -44,11 +44,11 @@ pub(crate) fn analyze<'a>(sample: &'a Sample, rng: &mut Rng) -> Result<Analysis<
             options.terms = terms(TERMS);
             options.policy.operation = Some("body.operation_id".to_owned());
         }
-        return intake::analyze(&[sample.input()], &options);
+        return triage::analyze(&[sample.input()], &options);
     }
     let evidence = if role == Role::Evidence { &sample.bytes } else { PROVIDER };
     options.joins.push(Join::parse(Input::new("provider.csv", evidence))?);
     options.terms = if role == Role::Terms { Terms::parse(sample.input())? } else { terms(RULES) };
     options.ledger = (role == Role::Ledger).then(|| Ledger::parse(sample.input())).transpose()?;
-    intake::analyze(&[Input::new("export.json", &INCIDENT[..INCIDENT_HEAD])], &options)
+    triage::analyze(&[Input::new("export.json", &INCIDENT[..INCIDENT_HEAD])], &options)
 }

@@ -1,10 +1,10 @@
 //! Every stored completion code still verifies: on its own, in a browser's storage, in SCORM data and in a progress file.
 
 use crate::level_files;
-use levels::cases::AnswerKey;
-use levels::custom::CustomExercise;
-use levels::patterns::PatternExercise;
-use levels::{Graded, Row, Verdict, drills, roster};
+use exercises::cases::AnswerKey;
+use exercises::custom::CustomExercise;
+use exercises::patterns::PatternExercise;
+use exercises::{Graded, Row, Verdict, drills, roster};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
@@ -110,11 +110,11 @@ fn lists_in_scorm_data(json: &str) -> Vec<CodeList> {
 
 fn verify_list(CodeList { set, codes }: &CodeList) -> Vec<Row> {
     match set.as_str() {
-        "levels" => verify_in_folder::<levels::Level>(codes, ""),
-        "crash-levels" => verify_in_folder::<levels::crash::Level>(codes, "crash"),
-        "flow-levels" => verify_in_folder::<levels::flow::Level>(codes, "flow"),
-        "schedule-levels" => verify_in_folder::<levels::schedule::Level>(codes, "schedule"),
-        "walls-levels" => verify_in_folder::<levels::walls::Level>(codes, "walls"),
+        "levels" => verify_in_folder::<exercises::Level>(codes, ""),
+        "crash-levels" => verify_in_folder::<exercises::crash::Level>(codes, "crash"),
+        "flow-levels" => verify_in_folder::<exercises::flow::Level>(codes, "flow"),
+        "schedule-levels" => verify_in_folder::<exercises::schedule::Level>(codes, "schedule"),
+        "walls-levels" => verify_in_folder::<exercises::walls::Level>(codes, "walls"),
         _ => panic!("{set}: no exercise set has this name"),
     }
 }

@@ -1,7 +1,7 @@
 //! Stored drill runs replay to their recorded results, and their completion codes still count.
 
+use exercises::{Verdict, drills};
 use incident::Run;
-use levels::{Verdict, drills};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 

@@ -1,6 +1,6 @@
 //! The stored hand-ins carry the same codes, for the same students.
 
-use levels::{Verdict, drills, find_codes};
+use exercises::{Verdict, drills, find_codes};
 use serde::Deserialize;
 
 #[derive(Deserialize)]

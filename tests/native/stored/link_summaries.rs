@@ -223,7 +223,7 @@ pub(super) fn drill_result(link: &str) -> Result<String, LinkFault> {
 
 /// The settings in the Terraform that the config checker shows.
 pub(super) fn config_settings(address: &str) -> Result<String, LinkFault> {
-    let terraform = settings::text_of(fragment(address)).ok_or(LinkFault::Broken)?;
+    let terraform = config::text_of(fragment(address)).ok_or(LinkFault::Broken)?;
     // References between resources, and the wrapper of the redrive policy, carry no value from the link.
     let is_setting = |line: &&str| line.contains(" = ") && !line.contains("= aws_") && !line.ends_with('{');
     Ok(terraform.lines().map(str::trim).filter(is_setting).collect::<Vec<_>>().join("; "))

@@ -1,7 +1,7 @@
 //! The stored links and answer codes of class polls count for the same predictions.
 
-use levels::answer_code;
-use levels::class::{Poll, PollPage};
+use exercises::answer_code;
+use exercises::class::{Poll, PollPage};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

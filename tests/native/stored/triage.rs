@@ -1,10 +1,10 @@
 //! Triage gives the same result for each stored export, with the terms and the ledger that were stored with it.
 //! Where the terms say nothing about possible copies, it holds those until `hold-copies` is false.
 
-use intake::Cause::{AlreadyRedriven, Duplicate, EffectUnknown, Expired, NotFixed, Other, Redrive};
-use intake::{Analysis, Cause, HOLD_COPIES, Input, Join, Ledger, Options, Row, Terms};
 use std::fs;
 use std::path::Path;
+use triage::Cause::{AlreadyRedriven, Duplicate, EffectUnknown, Expired, NotFixed, Other, Redrive};
+use triage::{Analysis, Cause, HOLD_COPIES, Input, Join, Ledger, Options, Row, Terms};
 
 /// A time after every sample was written.
 const NOW: &str = "2027-02-01T00:00:00Z";
@@ -107,7 +107,7 @@ fn stored_terms_and_ledgers_give_the_same_causes() {
         }
         let bytes = read(&export);
         let inputs = [Input::new(&export, &bytes)];
-        let by_default = intake::analyze(&inputs, &options).expect(&export);
+        let by_default = triage::analyze(&inputs, &options).expect(&export);
         assert_eq!(causes_of(&by_default), with_copies_held.unwrap_or(causes), "{export}");
         if with_copies_held.is_none() {
             continue;
@@ -116,6 +116,6 @@ fn stored_terms_and_ledgers_give_the_same_causes() {
         assert!(by_default.overview().notices.iter().any(|it| it.code == "equal_payloads"), "{export}");
         assert_eq!(options.terms.get(HOLD_COPIES), None, "{export}");
         options.terms.set(HOLD_COPIES, "no").unwrap();
-        assert_eq!(causes_of(&intake::analyze(&inputs, &options).expect(&export)), causes, "{export}");
+        assert_eq!(causes_of(&triage::analyze(&inputs, &options).expect(&export)), causes, "{export}");
     }
 }

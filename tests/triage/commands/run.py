@@ -1,5 +1,5 @@
 # Runs each printed command against the real program and tells what arrived; needs `pip install moto[server,sqs] boto3 awscli pika confluent-kafka`, rabbitmq-server, redis, ruby-sidekiq, kcat, the package bullmq of npm, curl, jq, and for PHP php-cli, php-sqlite3, php-laravel-framework, php-doctrine-dbal, php-symfony-doctrine-messenger, php-symfony-dependency-injection and php-symfony-serializer of Debian.
-# Usage: run.py COMMANDS ARRIVALS; the first comes from the native test `commands`, the second is tests/intake/commands/arrivals.json.
+# Usage: run.py COMMANDS ARRIVALS; the first comes from the native test `commands`, the second is tests/triage/commands/arrivals.json.
 import contextlib, hashlib, json, os, re, shutil, signal, socket, sqlite3, subprocess, sys, tempfile, time, urllib.request
 from importlib.metadata import version
 

@@ -1,5 +1,5 @@
 // The typed client of an exercise set's class in the core.
-import type { Row, Submission } from './types/levels.ts';
+import type { Row, Submission } from './types/exercises.ts';
 import type { Verifier } from './verifier.ts';
 
 interface ExerciseCore {

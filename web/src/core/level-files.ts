@@ -1,5 +1,5 @@
 // What the level files of every lab have in common: their names and their order.
-export type { Submission } from './types/levels.ts';
+export type { Submission } from './types/exercises.ts';
 
 /** A level with the name that codes and addresses know it by. */
 export interface Named<Level> {

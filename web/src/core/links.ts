@@ -1,4 +1,4 @@
-// The fields of links and codes, as crates/machine/src/link.rs and crates/levels/src/code.rs define them. Only the Rust core validates them.
+// The fields of links and codes, as crates/base/machine/src/link.rs and crates/labs/exercises/src/code.rs define them. Only the Rust core validates them.
 
 const FIELDS = ['version', 'lab', 'steps', 'position', 'options', 'rules', 'start', 'name'] as const;
 

@@ -1,5 +1,5 @@
 // What replays the completion codes of an exercise set, and how the verdicts of several sets combine.
-import type { Row } from './types/levels.ts';
+import type { Row } from './types/exercises.ts';
 
 export interface Verifier {
   /** Verifies a list of completion codes: one row for each line. */

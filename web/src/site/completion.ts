@@ -1,6 +1,6 @@
 // Which exercises are solved in this browser. A stored completion code counts only after the core has replayed it.
 import { outline } from '../../build/outline.ts';
-import type { Row } from '../core/types/levels.ts';
+import type { Row } from '../core/types/exercises.ts';
 import { mergeVerdicts } from '../core/verifier.ts';
 import { storedCodes } from '../ui/progress.ts';
 import type { SiteContext } from './context.ts';

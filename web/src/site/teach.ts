@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { form } from '../core/form.ts';
 import type { DrillId } from '../core/types/incident.ts';
-import type { Row } from '../core/types/levels.ts';
+import type { Row } from '../core/types/exercises.ts';
 import { verificationForm } from '../ui/teacher.ts';
 import { levelsTexts } from '../ui/text/levels.ts';
 import { codeTitles } from './code-titles.ts';

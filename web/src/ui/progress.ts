@@ -3,7 +3,7 @@
 // Where the browser stores nothing, for example in a sandbox, the page says so. The page around the lab may keep the codes instead.
 import { exerciseOf } from '../core/links.ts';
 import { localStore } from '../core/storage.ts';
-import type { Row } from '../core/types/levels.ts';
+import type { Row } from '../core/types/exercises.ts';
 
 /** The code of each solved level, by its name. */
 export type Solved = ReadonlyMap<string, string>;

@@ -1,6 +1,6 @@
 // Verifies a list with one completion code per line, in the small single file, which has no gradebook.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Row } from '../core/types/levels.ts';
+import type { Row } from '../core/types/exercises.ts';
 import type { LevelsText } from './text/levels.ts';
 import { codeCells, codeHeadings, codesCsv, type Titled } from './shell/csv.ts';
 import { download } from './download.ts';

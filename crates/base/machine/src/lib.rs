@@ -42,7 +42,7 @@
 //! # Decisions
 //!
 //! - **A new model supplies only its rules, link encoding and views.** History, links and the model checker are generic;
-//!   `crates/machine/tests/toy.rs` uses all three on a model of a few lines.
+//!   `crates/base/machine/tests/toy.rs` uses all three on a model of a few lines.
 //! - **A scenario supplies only its settings, presets, interventions and simulation.** Comparison runs, seeds, links and
 //!   backdated interventions are implemented once for every [`Scenario`], so a bug needs only one fix.
 //! - **The history stores states, not events.** Events are emitted once, when the step runs; going back only restores the

@@ -19,7 +19,7 @@ pub trait Intervention: Copy + Eq + Debug + 'static {
 }
 
 /// A simulation whose runs are compared side by side. It supplies settings, presets ([`Scene`]), interventions and the simulation
-/// itself, and gets [`Machine`], [`Linked`] and extra [`Session`] methods. See `crates/schedule/src/periodic/scenario.rs`.
+/// itself, and gets [`Machine`], [`Linked`] and extra [`Session`] methods. See `crates/labs/schedule/src/periodic/scenario.rs`.
 ///
 /// Its state is the list of interventions so far. Its links have version 1. Before changing a scenario's rules, add the
 /// versioning members of [`Linked`] to this trait and forward them.

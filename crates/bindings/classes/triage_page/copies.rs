@@ -1,9 +1,9 @@
 //! The sets of messages that the triage page asks about, because each may be one operation.
 
 use super::id;
-use intake::{Analysis, EqualPayloads, HOLD_COPIES};
 use report::Options;
 use serde::Serialize;
+use triage::{Analysis, EqualPayloads, HOLD_COPIES};
 
 /// How many messages of a set are named.
 const MAX_NAMED: usize = 5;

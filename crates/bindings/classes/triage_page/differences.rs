@@ -1,7 +1,7 @@
 //! The fields that differ within each group, cached because comparing a group parses all of its messages again.
 
-use intake::{Analysis, Differences};
 use report::Options;
+use triage::{Analysis, Differences};
 
 /// Above this many messages, only the expanded group is compared.
 const MAX_COMPARED: usize = 10_000;

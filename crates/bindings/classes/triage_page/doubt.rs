@@ -2,9 +2,9 @@
 //!
 //! Evidence values are free text, so this is a warning for the operator and never changes a gate's result.
 
-use intake::{CommonStatus, Effect, GroupValue, JoinSummary, MessageGroup, Overview};
 use report::Options;
 use serde::Serialize;
+use triage::{CommonStatus, Effect, GroupValue, JoinSummary, MessageGroup, Overview};
 
 /// A reason to check a group's answer again.
 #[derive(Serialize)]

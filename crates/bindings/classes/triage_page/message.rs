@@ -1,11 +1,11 @@
 //! The triage page's view of one message: its gates, facts, body and redrive command.
 
 use super::{sentence, with_selected};
-use intake::{Analysis, Detail, GroupValue, Message};
 use lifecycle::Gate;
 use report::Options;
 use serde::Serialize;
 use std::collections::BTreeMap;
+use triage::{Analysis, Detail, GroupValue, Message};
 
 /// How much of a body is shown. The download has all of it.
 const MAX_PREVIEW_BYTES: usize = 8_000;
@@ -75,7 +75,7 @@ impl MessageView {
         });
         let failure = &message.failure;
         let error = [&failure.class, &failure.condition, &failure.message].into_iter().flatten();
-        let decoded = message.body().and_then(intake::Body::as_base64);
+        let decoded = message.body().and_then(triage::Body::as_base64);
         let mut outcomes = analysis.evidence_outcomes(index);
         for outcome in outcomes.iter_mut().filter(|it| !it.is_has_row()) {
             outcome.value = outcome.value.as_deref().map(|value| options.display_field(&outcome.path, value));

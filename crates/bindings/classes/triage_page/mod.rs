@@ -10,7 +10,6 @@ pub mod setup;
 use crate::tool::{self, Files};
 use bindings::{from_js, to_js};
 use differences::DifferenceCache;
-use intake::{Analysis, Row};
 use js_sys::{Error, Function, Uint8Array};
 use report::Language;
 use report::triage::plan;
@@ -18,6 +17,7 @@ use screen::{GroupFilter, TriageScreen};
 use setup::TriageSetup;
 use std::collections::BTreeSet;
 use std::io;
+use triage::{Analysis, Row};
 use wasm_bindgen::prelude::*;
 
 /// The open exports and the latest decisions on them.
@@ -42,7 +42,7 @@ impl TriageSession {
     ) -> Result<TriageSession, Error> {
         let files = Files::new(names, contents);
         let mut progress = |count: usize| drop(progress.call1(&JsValue::NULL, &count.into()));
-        let analysis = intake::analyze_with_progress(&files.inputs(), &setup.options, &mut progress);
+        let analysis = triage::analyze_with_progress(&files.inputs(), &setup.options, &mut progress);
         let analysis = analysis.map_err(|error| setup.failure(&error))?.into_owned();
         let mut differences = DifferenceCache::default();
         differences.revalidate(&analysis);
@@ -59,7 +59,7 @@ impl TriageSession {
     /// # Errors
     /// When JavaScript runs out of memory.
     pub fn systems() -> Result<JsValue, Error> {
-        to_js(&intake::System::all().map(|system| (system.as_str(), system.name())).collect::<Vec<_>>())
+        to_js(&triage::System::all().map(|system| (system.as_str(), system.name())).collect::<Vec<_>>())
     }
 
     /// Re-evaluates the same exports with a new setup.

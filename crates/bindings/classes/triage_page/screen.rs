@@ -5,11 +5,11 @@ use super::differences::DifferenceCache;
 use super::doubt::{EvidenceDoubt, doubts};
 use super::message::MessageView;
 use super::{id, sentence};
-use intake::{Analysis, Cause, HOLD_COPIES, OUTCOME_COLUMN, Overview, Row, Selector, ToolCall};
 use report::Options;
 use report::triage::{cause_label, shared_reason};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use triage::{Analysis, Cause, HOLD_COPIES, OUTCOME_COLUMN, Overview, Row, Selector, ToolCall};
 
 const MESSAGES_PER_PAGE: usize = 10;
 
@@ -180,7 +180,7 @@ impl TriageScreen {
         let calls = analysis.tool_calls();
         let sets = copies::sets(analysis);
         TriageScreen {
-            suggests_key: overview.likely_operation_path.as_deref().is_some_and(intake::is_named_as_key),
+            suggests_key: overview.likely_operation_path.as_deref().is_some_and(triage::is_named_as_key),
             systems: analysis.rows().iter().map(|row| row.system().name()).collect(),
             terms: terms.filter(|(_, value)| !value.is_empty()).collect(),
             rules: rules.collect(),

@@ -3,11 +3,11 @@
 use crate::tool;
 use bindings::error::bad_argument;
 use bindings::from_js;
-use intake::{Join, Ledger, Options, Selector, Terms};
 use js_sys::Error;
 use report::Language;
 use scanner::Input;
 use serde::Deserialize;
+use triage::{Join, Ledger, Options, Selector, Terms};
 use wasm_bindgen::prelude::*;
 
 /// A change to one term.
@@ -105,7 +105,7 @@ impl TriageSetup {
 }
 
 impl TriageSetup {
-    pub(super) fn failure(&self, error: &intake::Error) -> Error {
+    pub(super) fn failure(&self, error: &triage::Error) -> Error {
         let mut message = report::triage::error(error, self.language);
         // Remove the refusal code, which the CLI appends for scripts.
         if let Some(refusal) = error.refusal() {

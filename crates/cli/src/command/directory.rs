@@ -39,7 +39,7 @@ pub(super) fn list(
             name: display_name(&entry.path).to_owned(),
             absolute: [absolute_root.trim_end_matches('/'), rest].concat(),
             // An entry that could not be listed is a directory.
-            is_test: settings::is_test_path(&if entry.kind.is_ok() {
+            is_test: config::is_test_path(&if entry.kind.is_ok() {
                 relative.clone()
             } else {
                 format!("{relative}/")

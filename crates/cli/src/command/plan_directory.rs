@@ -3,12 +3,12 @@
 use super::error::INTERRUPTED;
 use super::{Context, Error, shell_word};
 use crate::host::FileKind;
-use intake::{Analysis, Broker};
 use report::printable;
 use report::triage::plan::{self, Summary};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::io::{self, ErrorKind};
+use triage::{Analysis, Broker};
 
 /// The note that the script writes beside a plan.
 pub(super) const FINAL_NOTE: &str = "incident-final.md";

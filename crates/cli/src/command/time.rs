@@ -2,7 +2,7 @@
 
 /// Microseconds since the Unix epoch, from RFC 3339 or from Unix seconds or milliseconds.
 pub(super) fn moment(text: &str) -> Option<i64> {
-    intake::read_time(text).map(|(micros, _)| micros)
+    triage::read_time(text).map(|(micros, _)| micros)
 }
 
 /// The seconds in `30s`, `15m`, `12h` or `10d`.

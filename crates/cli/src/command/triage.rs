@@ -4,10 +4,10 @@ use super::context::Source;
 use super::plan_directory::PlanDirectory;
 use super::{Arguments, Context, Error, Status, Subcommand, flag};
 use crate::host::Stream;
-use intake::{Analysis, Input, Join, Ledger, Options, Terms};
-use report::triage::{self, plan};
+use report::triage::plan;
 use report::{Catalog, Format};
 use std::collections::BTreeSet;
+use triage::{Analysis, Input, Join, Ledger, Options, Terms};
 
 /// The limit for all exports of one run. An analysis needs a few times as much memory, and wasm has 4 GiB.
 const MAX_EXPORT_BYTES: usize = 1 << 30;
@@ -72,7 +72,7 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     let inputs: Vec<_> = sources.iter().map(Source::input).collect();
     let mut progress =
         |count| context.host.progress(Some(&context.message("progress.messages", &[("count", &count)])));
-    let analysis = intake::analyze_with_progress(&inputs, &options, &mut progress)
+    let analysis = triage::analyze_with_progress(&inputs, &options, &mut progress)
         .map_err(|error| diagnostic(&error, sources.iter().chain(&evidence), context))?;
 
     let next_steps = directory.map(|directory| directory.save(&analysis, context)).transpose()?;
@@ -96,17 +96,21 @@ fn print(
 ) -> Result<Vec<String>, Error> {
     let options = &context.options;
     let bytes = if arguments.has("body") {
-        triage::body(analysis, options.language)
+        report::triage::body(analysis, options.language)
     } else if arguments.has("command") {
-        triage::command(analysis, options.language).map(String::into_bytes)
+        report::triage::command(analysis, options.language).map(String::into_bytes)
     } else {
         let format = arguments.format();
-        context.print(|output| triage::write(analysis, format, options, output))?;
-        return Ok(if format == Format::Csv { triage::remarks(analysis, options) } else { Vec::new() });
+        context.print(|output| report::triage::write(analysis, format, options, output))?;
+        return Ok(if format == Format::Csv {
+            report::triage::remarks(analysis, options)
+        } else {
+            Vec::new()
+        });
     };
     let bytes = bytes.map_err(|error| translated(error.code(), &error.to_string()))?;
     context.print(|output| output.write_all(&bytes))?;
-    Ok(triage::diagnostics(analysis, options))
+    Ok(report::triage::diagnostics(analysis, options))
 }
 
 /// The terms file overridden by the flags, with the evidence, the ledger and the current time; and the evidence files.
@@ -180,11 +184,11 @@ pub(super) fn read_evidence(
 
 /// An error with its location, and an excerpt if the file is among `sources`.
 pub(super) fn diagnostic<'a>(
-    error: &intake::Error,
+    error: &triage::Error,
     sources: impl IntoIterator<Item = &'a Source>,
     context: &Context<'_>,
 ) -> Error {
-    let diagnostic = translated(error.code(), &triage::error(error, context.options.language));
+    let diagnostic = translated(error.code(), &report::triage::error(error, context.options.language));
     let Some(file) = error.file() else { return diagnostic };
     let source = sources.into_iter().find(|source| source.name == file);
     diagnostic.at(source.map_or(Input::new(file, b""), Source::input), error.line(), None)

@@ -25,7 +25,7 @@ fn a_handler_that_acknowledges_after_its_deadline_loses_the_refund_in_a_folded_r
 #[test]
 fn the_bounds_describe_the_run() {
     let project = Project::new();
-    project.write("ack-order.py", include_str!("../../../codecheck/exercises/ack-order.solution.py"));
+    project.write("ack-order.py", include_str!("../../../tools/codecheck/exercises/ack-order.solution.py"));
     project.check(&["ack-order.py"]).assert_prints(0, &["the outage does not end, for up to 2000 calls"]);
     let bounds = project.check(&["ack-order.py", "--json"]).json(0)["bounds"].take();
     assert_eq!(

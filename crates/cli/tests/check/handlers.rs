@@ -4,7 +4,7 @@ use super::{JAVASCRIPT, Project};
 use serde_json::{Value, json};
 use std::fs;
 
-const PYTHON_SOLUTION: &str = include_str!("../../../codecheck/exercises/ack-order.solution.py");
+const PYTHON_SOLUTION: &str = include_str!("../../../tools/codecheck/exercises/ack-order.solution.py");
 
 #[test]
 fn a_handler_starter_fails_with_the_same_run_in_both_languages() {

@@ -35,7 +35,7 @@ fn every_printed_answer_is_accepted_and_closes_its_question() {
 #[test]
 fn an_answer_applies_to_the_queue_that_it_names() {
     let run =
-        |flags: &str| Run::new(&checkout("tests/settings/cases/answers-are-global"), &format!(". {flags}"));
+        |flags: &str| Run::new(&checkout("tests/config/cases/answers-are-global"), &format!(". {flags}"));
     let answers = |orders, audit| {
         run(&format!(
             "--answer aws_sqs_queue.orders/handler_answers={orders} --answer aws_sqs_queue.audit/handler_answers={audit}"

@@ -2,12 +2,12 @@
 
 use super::{Repository, Run, checkout};
 
-const EVENT_RULE: &str = include_str!("../../../../tests/settings/cases/eventbridge-managed-key/main.tf");
-const TYPO: &str = include_str!("../../../../tests/settings/cases/redrive-key-typo/template.yaml");
-const PARKING: &str = include_str!("../../../../tests/settings/cases/error-parking-queue/template.yaml");
+const EVENT_RULE: &str = include_str!("../../../../tests/config/cases/eventbridge-managed-key/main.tf");
+const TYPO: &str = include_str!("../../../../tests/config/cases/redrive-key-typo/template.yaml");
+const PARKING: &str = include_str!("../../../../tests/config/cases/error-parking-queue/template.yaml");
 
 fn case(line: &str) -> Run {
-    Run::new(&checkout("tests/settings/cases"), line)
+    Run::new(&checkout("tests/config/cases"), line)
 }
 
 #[track_caller]

@@ -1,4 +1,4 @@
-//! Every input in `tests/settings/findings` gives its expected result. The expectations are model-labelled.
+//! Every input in `tests/config/findings` gives its expected result. The expectations are model-labelled.
 
 use super::{Repository, Run, checkout};
 use serde_json::json;
@@ -36,14 +36,14 @@ const CASES: &[(&str, &[&str], i32, &str)] = &[
 ];
 
 fn run(line: &str) -> Run {
-    Run::new(&checkout("tests/settings/findings"), line)
+    Run::new(&checkout("tests/config/findings"), line)
 }
 
 #[test]
 fn every_case_gives_its_expected_result() {
     let failures = CASES.iter().filter_map(|&(line, rules, status, phrase)| {
         let run = run(&format!("{line} --verbose"));
-        let ids = settings::Rule::all().iter().map(|it| it.id);
+        let ids = config::Rule::all().iter().map(|it| it.id);
         let found: BTreeSet<_> = ids.filter(|id| run.text.contains(&format!("[{id}]: "))).collect();
         let is_right = found.iter().eq(rules) && run.status == status && run.text.contains(phrase);
         (!is_right).then(|| {
@@ -59,7 +59,7 @@ fn every_case_gives_its_expected_result() {
 #[test]
 fn a_dlq_alone_is_clean_with_the_longest_retention() {
     let text =
-        include_str!("../../../../tests/settings/findings/12-rule-dlq-only.yaml").replace("600", "1209600");
+        include_str!("../../../../tests/config/findings/12-rule-dlq-only.yaml").replace("600", "1209600");
     Repository::new(&[("a.yaml", &text)]).run(".").assert_prints(0, &["No issues found"]);
 }
 

@@ -3,11 +3,11 @@
 use super::{Repository, Run, checkout};
 
 fn case(line: &str) -> Run {
-    Run::new(&checkout("tests/settings/cases"), line)
+    Run::new(&checkout("tests/config/cases"), line)
 }
 
 fn case_file(name: &str) -> String {
-    std::fs::read_to_string(checkout("tests/settings/cases").join(name)).unwrap()
+    std::fs::read_to_string(checkout("tests/config/cases").join(name)).unwrap()
 }
 
 /// The distinct values of a setting in all queues, or `null` where it is unknown.

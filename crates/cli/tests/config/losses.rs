@@ -2,13 +2,13 @@
 
 use super::{CLEAN, Repository, Run, checkout};
 
-const TEMPLATE: &str = include_str!("../../../../tests/settings/cases/handler-partial/template.yaml");
-const HANDLER: &str = include_str!("../../../../tests/settings/cases/handler-partial/src/worker.py");
-const TERRAFORM: &str = include_str!("../../../../tests/settings/cases/handler-deletes/main.tf");
-const SUBSCRIBED: &str = include_str!("../../../../tests/settings/cases/sns-managed-key/main.tf");
+const TEMPLATE: &str = include_str!("../../../../tests/config/cases/handler-partial/template.yaml");
+const HANDLER: &str = include_str!("../../../../tests/config/cases/handler-partial/src/worker.py");
+const TERRAFORM: &str = include_str!("../../../../tests/config/cases/handler-deletes/main.tf");
+const SUBSCRIBED: &str = include_str!("../../../../tests/config/cases/sns-managed-key/main.tf");
 
 fn case(line: &str) -> Run {
-    Run::new(&checkout("tests/settings/cases"), line)
+    Run::new(&checkout("tests/config/cases"), line)
 }
 
 fn reports(rule: &str, files: &[(&str, &str)]) -> bool {
@@ -190,8 +190,8 @@ fn sns_cannot_deliver_to_a_queue_under_the_aws_managed_key() {
 
 #[test]
 fn an_oversized_file_with_queues_is_listed_in_every_format_and_fails() {
-    let comments = "// padding\n".repeat(settings::MAX_FILE_SIZE / 10);
-    let large = [include_str!("../../../../tests/settings/cases/oversized/q.ts"), &comments].concat();
+    let comments = "// padding\n".repeat(config::MAX_FILE_SIZE / 10);
+    let large = [include_str!("../../../../tests/config/cases/oversized/q.ts"), &comments].concat();
     let repository = Repository::new(&[("main.tf", CLEAN), ("large.ts", &large)]);
     repository.run(".").assert_prints(1, &["The check is incomplete", "--exclude ./large.ts"]);
     for format in ["text", "json", "csv", "markdown", "sarif", "github"] {

@@ -42,7 +42,7 @@ const CLEAN: &str = r#"resource "aws_sqs_queue" "invoices" {
 resource "aws_sqs_queue" "dlq" { message_retention_seconds = 1209600 }"#;
 
 /// A consumer of [`CLEAN`] that outlasts its visibility timeout.
-const SLOW_CONSUMER: &str = include_str!("../../../../tests/settings/findings/06-split-module/functions.tf");
+const SLOW_CONSUMER: &str = include_str!("../../../../tests/config/findings/06-split-module/functions.tf");
 
 /// A temporary Git repository.
 struct Repository(TempDir);
@@ -121,7 +121,7 @@ fn checkout(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
 }
 
-/// Every file and project in `tests/settings`.
+/// Every file and project in `tests/config`.
 fn test_inputs() -> Vec<PathBuf> {
     let list = |directory: String| fs::read_dir(checkout(&directory)).unwrap().map(|it| it.unwrap().path());
     let is_case = |path: &PathBuf| {
@@ -129,8 +129,8 @@ fn test_inputs() -> Vec<PathBuf> {
         name.starts_with(|it: char| it.is_ascii_digit()) && !name.ends_with(".case.json")
     };
     let groups = ["advice", "aws", "brokers", "cases", "certainty", "findings", "terraform"];
-    let grouped = groups.into_iter().flat_map(|it| list(format!("tests/settings/{it}")));
-    let mut inputs: Vec<_> = list("tests/settings".to_owned()).filter(is_case).chain(grouped).collect();
+    let grouped = groups.into_iter().flat_map(|it| list(format!("tests/config/{it}")));
+    let mut inputs: Vec<_> = list("tests/config".to_owned()).filter(is_case).chain(grouped).collect();
     inputs.sort();
     inputs
 }

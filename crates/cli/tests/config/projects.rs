@@ -2,7 +2,7 @@
 
 use super::{CLEAN, Repository, Run, checkout};
 
-/// A directory in `tests/settings/cases`, flags, the exit status, and phrases of the report.
+/// A directory in `tests/config/cases`, flags, the exit status, and phrases of the report.
 const CASES: &[(&str, &str, i32, &[&str])] = &[
     ("app-passed-to-library", "", 0, &["1 undecidable", "Is task_acks_late on?", "task_acks_late=yes"]),
     ("assumption-as-fact", "", 1, &["Assumes that no application declares"]),
@@ -36,7 +36,7 @@ const LONG_LIMIT: &str = "CELERY_TASK_TIME_LIMIT = 20000\n";
 #[test]
 fn every_case_gives_its_expected_result() {
     for (name, flags, status, phrases) in CASES {
-        Run::new(&checkout("tests/settings/cases").join(name), &format!(". {flags}"))
+        Run::new(&checkout("tests/config/cases").join(name), &format!(". {flags}"))
             .assert_prints(*status, phrases);
     }
 }
@@ -69,7 +69,7 @@ fn unrendered_templates_fail_only_under_strict() {
 }
 
 fn django(settings: &str, others: &[(&str, &str)]) -> Run {
-    let app = include_str!("../../../../tests/settings/cases/django-local-settings/shop/celery.py");
+    let app = include_str!("../../../../tests/config/cases/django-local-settings/shop/celery.py");
     let files = [("shop/__init__.py", ""), ("shop/celery.py", app), ("shop/settings.py", settings)];
     Repository::new(&[&files, others].concat()).run(".")
 }
@@ -109,7 +109,7 @@ fn only_a_name_that_ends_in_dead_marks_a_dlq() {
 #[test]
 fn a_baseline_matches_a_queue_whose_name_was_corrected() {
     for name in ["template-literal-name", "if-event-source"] {
-        let directory = checkout("tests/settings/cases").join(name);
+        let directory = checkout("tests/config/cases").join(name);
         let flags = ". --fail-on note --answer handler_answers=yes";
         assert_eq!(Run::new(&directory, flags).status, 1);
         Run::new(&directory, &format!("{flags} --baseline baseline.json"))

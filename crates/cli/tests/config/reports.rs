@@ -1,9 +1,9 @@
-//! `settings::analyze` and its reports: locations across files, statuses, edits and messages.
+//! `config::analyze` and its reports: locations across files, statuses, edits and messages.
 
+use config::{Analysis, Applicability, ErrorKind, Input, Options, QueueStatus, Rule, analyze};
 use report::config::{error_message, localize};
 use report::{Format, Language};
 use serde_json::{Value, json};
-use settings::{Analysis, Applicability, ErrorKind, Input, Options, QueueStatus, Rule, analyze};
 
 const QUEUE: &str = "resource \"aws_sqs_queue\" \"q\" {\r\n  visibility_timeout_seconds = 60\r\n}\r\n";
 const CONSUMER: &str = r#"resource "aws_lambda_function" "f" { timeout = 300 }
@@ -48,7 +48,7 @@ fn findings_and_fixes_are_in_the_file_of_their_setting() {
 
 #[test]
 fn a_report_names_what_was_assumed_and_left_out() {
-    let main = include_str!("../../../../tests/settings/cases/tf-prod-tfvars/main.tf");
+    let main = include_str!("../../../../tests/config/cases/tf-prod-tfvars/main.tf");
     let analysis = check(&[("main.tf", main), ("prod.tfvars", "dlq = false")]);
     for format in [Format::Text, Format::Markdown] {
         for language in [Language::En, Language::Th] {
@@ -88,12 +88,12 @@ fn every_rule_and_error_has_text_in_both_languages() {
 /// A missing message key panics in a debug build.
 #[test]
 fn every_sample_is_reported_with_its_placeholders_filled() {
-    for entry in std::fs::read_dir("../../tests/settings").unwrap() {
+    for entry in std::fs::read_dir("../../tests/config").unwrap() {
         let name = entry.unwrap().file_name().into_string().unwrap();
         if !name.starts_with(char::is_numeric) || name.contains(".case.") {
             continue;
         }
-        let text = std::fs::read_to_string(format!("../../tests/settings/{name}")).unwrap();
+        let text = std::fs::read_to_string(format!("../../tests/config/{name}")).unwrap();
         let analysis = check(&[(&name, &text)]);
         for &language in Language::ALL {
             let text = [Format::Text, Format::Markdown, Format::Csv]

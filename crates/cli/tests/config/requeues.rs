@@ -2,7 +2,7 @@
 
 use super::{Repository, Run};
 
-const DEFINITIONS: &str = include_str!("../../../../tests/settings/cases/rabbitmq-nack/definitions.json");
+const DEFINITIONS: &str = include_str!("../../../../tests/config/cases/rabbitmq-nack/definitions.json");
 const QUESTION: &str = "--answer orders/requeues_with_nack=yes";
 
 fn run(definitions: &str, flags: &str) -> Run {

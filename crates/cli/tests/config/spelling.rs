@@ -82,7 +82,7 @@ fn an_unfamiliar_property_and_a_modules_argument_are_not_misspellings() {
     repository.run(". --select deploy_refused").assert_prints(0, &[]);
 }
 
-const DEFINITIONS: &str = include_str!("../../../../tests/settings/cases/ignored-key-clean/definitions.json");
+const DEFINITIONS: &str = include_str!("../../../../tests/config/cases/ignored-key-clean/definitions.json");
 
 const BULLMQ: &str = "import { Queue } from 'bullmq';
 new Queue('a', { defaultJobOptions: { atempts: 5, backoff: 1000 } });
@@ -121,7 +121,7 @@ fn a_misspelled_setting_of_a_serverless_function_fails() {
 #[test]
 fn a_key_that_a_broker_ignores_is_not_clean() {
     let phrases = ["warning[ignored_setting]", "definitions.json:16:", "Write x-dead-letter-exchange."];
-    Run::new(&checkout("tests/settings/cases/ignored-key-clean"), ".").assert_prints(1, &phrases);
+    Run::new(&checkout("tests/config/cases/ignored-key-clean"), ".").assert_prints(1, &phrases);
     let right = DEFINITIONS.replace("dead-letter-exchange", "x-dead-letter-exchange");
     let run = |text: &str| Repository::new(&[("config.json", text)]).run(".");
     let policy =
@@ -185,7 +185,7 @@ fn a_misspelled_option_of_a_job_library_is_not_clean() {
 
 #[test]
 fn no_fix_is_offered_beside_a_misspelled_key() {
-    let template = include_str!("../../../../tests/settings/cases/fix-beside-typo/template.yaml");
+    let template = include_str!("../../../../tests/config/cases/fix-beside-typo/template.yaml");
     let terraform = format!("{CLEAN}{CONSUMER}").replace("timeout = 5", "timeout = 90");
     let function = "Resources:\n  F:\n    Type: AWS::Serverless::Function\n    Properties:\n      \
                     DeadLeterQueue: {Type: SQS}\n      Events: {E: {Type: SNS}}\n";

@@ -5,7 +5,7 @@ use serde_json::Value;
 use std::path::Path;
 use std::process::Command;
 
-const PROJECTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/settings/unread");
+const PROJECTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/config/unread");
 const FRAGMENT: &str = "Orders:\n  Type: AWS::SQS::Queue\n";
 
 /// The exit status, and the files that are named as not checked.
@@ -67,7 +67,7 @@ fn an_included_fragment_a_test_and_a_mere_mention_are_not_named() {
 
 #[test]
 fn a_queue_in_any_template_or_infrastructure_code_is_named() {
-    let directory = super::checkout("tests/settings/cases/jinja-without-format");
+    let directory = super::checkout("tests/config/cases/jinja-without-format");
     assert_eq!(check(&directory), (Some(0), "stack.j2".to_owned()));
     for file in [
         ("queues.tpl", "resource \"aws_sqs_queue\" \"${name}\" {}\n"),
@@ -85,7 +85,7 @@ fn a_queue_in_any_template_or_infrastructure_code_is_named() {
 
 #[test]
 fn a_sidekiq_config_that_only_lists_queues_is_read() {
-    let directory = super::checkout("tests/settings/cases/plain-sidekiq-yml");
+    let directory = super::checkout("tests/config/cases/plain-sidekiq-yml");
     super::Run::new(&directory, ". --strict").assert_prints(0, &["No issues found"]);
     let job = "class Mail\n  include Sidekiq::Job\n  sidekiq_options queue: 'mail'\nend\n";
     for config in [":queues: [default]\n", ":verbose: true\nproduction:\n  :queues: [default]\n"] {
@@ -103,7 +103,7 @@ fn a_sidekiq_config_that_only_lists_queues_is_read() {
 
 #[test]
 fn a_file_that_is_too_large_to_search_is_never_clean() {
-    let large = super::NO_DLQ.to_owned() + &" ".repeat(settings::MAX_PLAN_SIZE);
+    let large = super::NO_DLQ.to_owned() + &" ".repeat(config::MAX_PLAN_SIZE);
     let repository = Repository::new(&[("main.tf", CLEAN), ("large.tf", &large)]);
     repository.run(".").assert_prints(0, &["incomplete", "large.tf: Not checked", "--exclude"]);
     repository.run(". --strict").assert_prints(1, &[]);
@@ -118,7 +118,7 @@ fn the_construct_tree_of_a_cdk_app_is_no_queue_at_any_size() {
     let others =
         r#""a":{"aws:cdk:cloudformation:type":"AWS::Lambda::EventSourceMapping","queueArn":"q"},"tree":"#;
     let tree = read("cdk.out/tree.json").replace(r#""tree":"#, others);
-    let (template, padding) = (read("cdk.out/Shop.template.json"), " ".repeat(settings::MAX_FILE_SIZE));
+    let (template, padding) = (read("cdk.out/Shop.template.json"), " ".repeat(config::MAX_FILE_SIZE));
     for tree in [tree.clone(), tree + &padding] {
         let files = [("cdk.out/Shop.template.json", &*template), ("cdk.out/tree.json", &tree)];
         Repository::new(&files).run(". --strict").assert_prints(0, &["No issues found"]);
@@ -167,7 +167,7 @@ fn a_queue_in_a_document_that_no_reader_takes_is_named() {
 
 #[test]
 fn a_file_that_a_service_includes_from_anywhere_is_not_called_unchecked() {
-    let directory = super::checkout("tests/settings/cases/serverless-deep-include");
+    let directory = super::checkout("tests/config/cases/serverless-deep-include");
     super::Run::new(&directory, ". --strict").assert_prints(0, &["No issues found"]);
     let [service, functions, queues] = ["serverless.yml", "src/a/b/c/functions.yml", "queues.yml"]
         .map(|it| std::fs::read_to_string(directory.join(it)).unwrap());

@@ -2,8 +2,8 @@
 
 use super::{CLEAN, NO_DLQ, Repository};
 
-const MAIN: &str = include_str!("../../../../tests/settings/cases/other-tfvars/main.tf");
-const PROD: &str = include_str!("../../../../tests/settings/cases/other-tfvars/prod.tfvars");
+const MAIN: &str = include_str!("../../../../tests/config/cases/other-tfvars/main.tf");
+const PROD: &str = include_str!("../../../../tests/config/cases/other-tfvars/prod.tfvars");
 
 #[track_caller]
 fn assert_incomplete(files: &[(&str, &str)], phrase: &str) {

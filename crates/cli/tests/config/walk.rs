@@ -28,7 +28,7 @@ fn ignored_excluded_and_unrelated_files_are_left_out() {
 #[test]
 #[cfg(unix)]
 fn links_binary_and_oversized_files_are_skipped_with_a_message() {
-    let large = " ".repeat(settings::MAX_FILE_SIZE + 1);
+    let large = " ".repeat(config::MAX_FILE_SIZE + 1);
     let repository = Repository::new(&[("main.tf", CLEAN), ("a.json", "\0\0\0\u{1}"), ("b.yaml", &large)]);
     std::os::unix::fs::symlink(".", repository.path("loop")).unwrap();
     std::os::unix::fs::symlink("self", repository.path("self")).unwrap();
@@ -131,8 +131,8 @@ fn a_missing_include_is_never_called_clean() {
 
 #[test]
 fn a_terraform_plan_may_exceed_the_file_size_limit() {
-    let plan = include_str!("../../../../tests/settings/terraform/plan.json");
-    let large = plan.to_owned() + &" ".repeat(settings::MAX_FILE_SIZE);
+    let plan = include_str!("../../../../tests/config/terraform/plan.json");
+    let large = plan.to_owned() + &" ".repeat(config::MAX_FILE_SIZE);
     let [small, large] =
         [plan, &large].map(|it| Repository::new(&[("plan.json", it)]).run(". --json").json());
     assert!(small["summary"]["queues"].as_u64() > Some(0));

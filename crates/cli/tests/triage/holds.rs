@@ -1,4 +1,4 @@
-//! Inputs that were redriven although they should be held, or held with no way forward. They are in `tests/intake/holds`.
+//! Inputs that were redriven although they should be held, or held with no way forward. They are in `tests/triage/holds`.
 
 use super::Run;
 use serde_json::Value;

@@ -63,5 +63,5 @@ impl Run {
 }
 
 fn fixture(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/intake").join(path)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/triage").join(path)
 }

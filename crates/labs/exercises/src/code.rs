@@ -77,7 +77,7 @@ impl Code {
     /// Serializes the code.
     ///
     /// ```
-    /// use levels::{Code, Submission};
+    /// use exercises::{Code, Submission};
     /// let submission = Submission { steps: "c".into(), said: String::new() };
     /// let code = Code { level: "first-contact".into(), version: 1, submission };
     /// assert_eq!(Code::read(&code.write()), Ok(code));

@@ -59,7 +59,7 @@ impl Control {
     /// Returns the control that performs an action.
     ///
     /// ```
-    /// use levels::Control;
+    /// use exercises::Control;
     /// use lifecycle::{Action, Fixture};
     /// assert_eq!(Control::of(&Action::Turn(Fixture::Tick)), Control::Clock);
     /// ```

@@ -6,7 +6,7 @@ use crate::level::{Distractor, Submission};
 /// An exercise of any type. An implementation supplies its goals and its replay; [`Exercise::assess`] grades with them.
 ///
 /// ```
-/// use levels::{Exercise, Level};
+/// use exercises::{Exercise, Level};
 /// /// Whether the exercise's reference solution passes at par.
 /// fn is_sound(level: &impl Exercise) -> bool {
 ///     let criteria = level.criteria();

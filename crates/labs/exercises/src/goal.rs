@@ -19,7 +19,7 @@ pub struct Taken {
 ///
 /// ```
 /// use lifecycle::{Answer, StateName};
-/// assert_eq!(levels::answer_code(Answer::Moved(StateName::Retry)).as_deref(), Some("RETRY"));
+/// assert_eq!(exercises::answer_code(Answer::Moved(StateName::Retry)).as_deref(), Some("RETRY"));
 /// ```
 pub fn answer_code(answer: Answer) -> Option<String> {
     match answer {

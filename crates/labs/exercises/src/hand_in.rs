@@ -42,8 +42,8 @@ const MAX_PLACE: usize = 20;
 /// Returns `None` if the name is empty, or if it or the ID is too long.
 ///
 /// ```
-/// let lines = levels::hand_in::write("Malee", "6501234", "dlq1.first-contact.1.c..tnD23tc", 7).unwrap();
-/// assert_eq!(levels::find_codes(&lines[0]), ["dlq1.first-contact.1.c..tnD23tc"]);
+/// let lines = exercises::hand_in::write("Malee", "6501234", "dlq1.first-contact.1.c..tnD23tc", 7).unwrap();
+/// assert_eq!(exercises::find_codes(&lines[0]), ["dlq1.first-contact.1.c..tnD23tc"]);
 /// ```
 pub fn write(name: &str, id: &str, codes: &str, seed: u32) -> Option<Vec<String>> {
     let (name, id) = (plain(name), plain(id));

@@ -5,7 +5,7 @@
 //! A solved exercise yields a [completion code](Code) that anyone can verify.
 //!
 //! ```
-//! let level: levels::Level = serde_json::from_str(r#"{
+//! let level: exercises::Level = serde_json::from_str(r#"{
 //!     "version": 1, "kind": "play", "allowed": ["receive_cycle"], "goal": [{ "ends": "QUARANTINED" }],
 //!     "par": 1, "hints": 0, "distractors": [], "solution": { "steps": "c" }
 //! }"#).unwrap();

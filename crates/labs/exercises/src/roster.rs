@@ -36,9 +36,9 @@ pub struct Row {
 /// missing hand-in line is reported as an altered code.
 ///
 /// ```
-/// let rows = levels::roster("Malee, dlq1.gone.1.c..AAAAAAA\nno code here", &|_| None::<&levels::Level>);
+/// let rows = exercises::roster("Malee, dlq1.gone.1.c..AAAAAAA\nno code here", &|_| None::<&exercises::Level>);
 /// assert_eq!(rows[0].name, "Malee");
-/// assert_eq!(rows[1].verdict, levels::Verdict::NoCode);
+/// assert_eq!(rows[1].verdict, exercises::Verdict::NoCode);
 /// ```
 pub fn roster<'a, L: Graded + 'a>(text: &str, level: &dyn Fn(&str) -> Option<&'a L>) -> Vec<Row> {
     let text = finder::unwrapped(text);

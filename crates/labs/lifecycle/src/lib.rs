@@ -46,7 +46,7 @@
 //!
 //! # Differences from the chapter's Python
 //!
-//! Each difference has a test in `crates/lifecycle/tests/lifecycle/differences.rs`.
+//! Each difference has a test in `crates/labs/lifecycle/tests/lifecycle/differences.rs`.
 //!
 //! - A HELD outcome from `receive_cycle` also has a reason. The conformance tests still compare it as plain `HELD`.
 //! - A body whose `schema_version` is missing or not an integer has an unsupported schema. The Python raises an exception.

@@ -2,7 +2,7 @@
 //!
 //! The outcomes are found by search. Each control has two values that a gate can distinguish, and every combination is applied
 //! to a copy of the state. The result lists each reachable outcome with the fewest changes that produce it, plus at most one
-//! unreachable outcome as a distractor. `crates/lifecycle/tests/lifecycle/predict.rs` checks it against a finer grid of values.
+//! unreachable outcome as a distractor. `crates/labs/lifecycle/tests/lifecycle/predict.rs` checks it against a finer grid of values.
 
 use crate::action::{Action, Fixture, Move};
 use crate::answer::Answer;

@@ -8,7 +8,7 @@
 //! Axes: `x` runs along the road, `y` up, and `z` across the road towards the viewer. A lane is 2 units wide.
 //!
 //! ```
-//! use stage::{Aim, Picture, View};
+//! use view3d::{Aim, Picture, View};
 //! let mut picture = Picture::default();
 //! picture.set_way(&[1, 0, 3, 3]);
 //! let aim = Aim { view: View::Way, ..Aim::default() };

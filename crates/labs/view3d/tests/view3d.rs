@@ -1,6 +1,6 @@
 //! The 3D view's geometry: cells are visible and clickable at every screen size, and animations have sensible durations.
 
-use stage::{Aim, Frame, Picture, View};
+use view3d::{Aim, Frame, Picture, View};
 
 /// Viewport sizes, from a narrow phone to a large screen.
 const SIZES: [(f32, f32); 7] = [

@@ -1,12 +1,12 @@
 //! The queue config checker: finds settings that lose, duplicate or block messages. The entry point is [`analyze()`].
 //!
 //! ```
-//! use settings::{Input, Options, analyze};
+//! use config::{Input, Options, analyze};
 //! let queue = br#"resource "aws_sqs_queue" "mail" { visibility_timeout_seconds = 60 }"#;
 //! let analysis = analyze(&[Input::new("main.tf", queue)], &Options::default())?;
 //! let diagnostic = &analysis.queues[0].diagnostics[0];
 //! assert_eq!((diagnostic.rule.id, diagnostic.location.line), ("no_letters", 1));
-//! # Ok::<(), settings::Error>(())
+//! # Ok::<(), config::Error>(())
 //! ```
 //!
 //! # Decisions

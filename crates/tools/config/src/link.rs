@@ -37,9 +37,9 @@ pub(crate) fn write(settings: &[ConfigValue]) -> Option<String> {
 /// Decodes a link into Terraform with generic resource names; `None` if the link is invalid.
 ///
 /// ```
-/// let text = settings::text_of("1.settings.l60~t300~n5").unwrap();
+/// let text = config::text_of("1.settings.l60~t300~n5").unwrap();
 /// assert!(text.contains("visibility_timeout_seconds = 60"));
-/// assert_eq!(settings::text_of("1.settings.l60~!"), None);
+/// assert_eq!(config::text_of("1.settings.l60~!"), None);
 /// ```
 pub fn text_of(link: &str) -> Option<String> {
     let mut numbers = [None; LETTERS.len()];

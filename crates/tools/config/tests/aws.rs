@@ -1,10 +1,10 @@
 //! CloudFormation, SAM, `serverless.yml` and queue attributes: findings, severities and fixes.
 
-use settings::{Analysis, Applicability, Fixed, Input, Options, QueueStatus, analyze, apply_fixes};
+use config::{Analysis, Applicability, Fixed, Input, Options, QueueStatus, analyze, apply_fixes};
 
 macro_rules! input {
     ($path:literal) => {
-        Input::new($path, include_bytes!(concat!("../../../tests/settings/", $path)))
+        Input::new($path, include_bytes!(concat!("../../../../tests/config/", $path)))
     };
 }
 
@@ -167,7 +167,7 @@ fn a_fix_of_a_synthesized_template_is_only_shown() {
 
 #[test]
 fn every_fix_resolves_its_finding() {
-    let text = include_str!("../../../tests/settings/aws/fixes.yaml");
+    let text = include_str!("../../../../tests/config/aws/fixes.yaml");
     for (queue, finding) in check_text(text).diagnostics() {
         let change = &finding.fix.as_ref().expect(finding.rule.id).changes[0];
         let start = text.split_inclusive('\n').take(change.line as usize - 1).map(str::len).sum();

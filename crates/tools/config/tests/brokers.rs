@@ -2,11 +2,11 @@
 
 mod spring;
 
-use settings::{Analysis, Input, Options, QueueStatus, Severity, analyze};
+use config::{Analysis, Input, Options, QueueStatus, Severity, analyze};
 
 macro_rules! sample {
     ($name:literal) => {
-        include_str!(concat!("../../../tests/settings/", $name))
+        include_str!(concat!("../../../../tests/config/", $name))
     };
 }
 

@@ -1,11 +1,11 @@
 //! Tests that a safe fix changes only one queue and holds in every deployment, and that a result lists its assumptions and
 //! omissions.
 
-use settings::{Analysis, Input, Options, QueueStatus, analyze, apply_fixes};
+use config::{Analysis, Input, Options, QueueStatus, analyze, apply_fixes};
 
 macro_rules! case {
     ($directory:literal, $name:literal) => {
-        ($name, include_str!(concat!("../../../tests/settings/cases/", $directory, "/", $name)))
+        ($name, include_str!(concat!("../../../../tests/config/cases/", $directory, "/", $name)))
     };
 }
 

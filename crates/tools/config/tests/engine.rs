@@ -4,7 +4,7 @@ mod rules;
 
 mod fixes;
 
-use settings::{
+use config::{
     Analysis, Applicability, Baseline, ErrorKind, Input, MAX_FILE_SIZE, Options, QueueStatus, analyze,
     apply_fixes, is_relevant,
 };
@@ -46,7 +46,7 @@ fn flagged(analysis: &Analysis) -> String {
     analysis.diagnostics().map(|(queue, _)| queue.name.trim_start_matches("aws_sqs_queue.")).collect()
 }
 
-fn walk(files: &[(&str, &str)]) -> Result<Analysis, settings::Error> {
+fn walk(files: &[(&str, &str)]) -> Result<Analysis, config::Error> {
     let mut options = Options::default();
     options.discovered = files.iter().map(|(name, _)| (*name).to_owned()).collect();
     analyze(&inputs(files).into_iter().filter(is_relevant).collect::<Vec<_>>(), &options)
@@ -75,7 +75,7 @@ fn a_walk_reports_only_files_that_may_hide_a_queue() {
 
 #[test]
 fn a_walk_reads_every_case_that_is_read_by_name() {
-    let cases = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/settings")).unwrap();
+    let cases = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/config")).unwrap();
     let mut count = 0;
     for path in cases.map(|it| it.unwrap().path()).filter(|it| it.is_file()) {
         let text = std::io::read_to_string(std::fs::File::open(&path).unwrap()).unwrap();

@@ -10,13 +10,13 @@ mod node;
 mod certainty;
 mod programs;
 
-use settings::{Analysis, Input, Options, QueueStatus, Severity, analyze, apply_fixes};
+use config::{Analysis, Input, Options, QueueStatus, Severity, analyze, apply_fixes};
 
 const PYTHON_COMMAND: &str = if cfg!(windows) { "python" } else { "python3" };
 
 macro_rules! case {
     ($name:literal) => {
-        ($name, include_str!(concat!("../../../tests/settings/findings/", $name)))
+        ($name, include_str!(concat!("../../../../tests/config/findings/", $name)))
     };
 }
 

@@ -1,4 +1,4 @@
-//! The tests of `settings` as one program, which builds faster than one per file.
+//! The tests of `config` as one program, which builds faster than one per file.
 
 mod aws;
 mod brokers;

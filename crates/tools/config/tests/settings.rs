@@ -1,15 +1,15 @@
-//! Runs the cases in `tests/settings` through `analyze`: their settings, findings, questions and fixes.
+//! Runs the cases in `tests/config` through `analyze`: their settings, findings, questions and fixes.
 
 #![expect(clippy::disallowed_methods, reason = "the cases are files")]
 
+use config::{Analysis, Diagnostic, Input, Options, Origin, QueueReport, Rule, SettingId, analyze};
 use serde_json::{Value, json};
-use settings::{Analysis, Diagnostic, Input, Options, Origin, QueueReport, Rule, SettingId, analyze};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/settings")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/config")
 }
 
 fn cases() -> Vec<(String, Value, Vec<u8>)> {

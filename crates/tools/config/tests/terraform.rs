@@ -1,10 +1,10 @@
 //! Terraform: evaluation, modules, plans and fixes. `hcl-edit` parses every fixed file.
 
-use settings::{Analysis, Applicability, Input, Options, QueueStatus, SettingId, analyze, apply_fixes};
+use config::{Analysis, Applicability, Input, Options, QueueStatus, SettingId, analyze, apply_fixes};
 
 macro_rules! fixture {
     ($name:literal) => {
-        ($name, include_str!(concat!("../../../tests/settings/", $name)))
+        ($name, include_str!(concat!("../../../../tests/config/", $name)))
     };
 }
 

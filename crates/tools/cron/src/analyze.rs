@@ -31,13 +31,13 @@ const LOOKAHEAD_SECONDS: i64 = 400 * DAY_SECONDS;
 /// Analyzes the schedules of all inputs as one workload.
 ///
 /// ```
-/// use crontab::{Input, Options, analyze};
+/// use cron::{Input, Options, analyze};
 /// let input = Input::new("crontab", b"0 2 * * * settle\n0 2 * * * backup\n");
 /// let mut options = Options::default();
 /// options.week = Some("2026-06-03".into());
 /// let utc_only = |_: &str, _, _| None;
 /// assert_eq!(analyze(&[input], &options, &utc_only)?.week.peak.load, 2);
-/// # Ok::<(), crontab::Error>(())
+/// # Ok::<(), cron::Error>(())
 /// ```
 ///
 /// # Errors

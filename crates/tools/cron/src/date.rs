@@ -9,7 +9,7 @@ pub(crate) const DAY: i64 = 1440;
 /// A day of the Gregorian calendar.
 ///
 /// ```
-/// use crontab::Date;
+/// use cron::Date;
 /// assert_eq!(Date::of(20_541), Date { year: 2026, month: 3, day: 29, weekday: 0 });
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]

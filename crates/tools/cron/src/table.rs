@@ -35,7 +35,7 @@ pub(crate) struct Variable {
 /// This type covers the load of one file. For next runs, fixes, dependencies or several files, use [`analyze`](crate::analyze()).
 ///
 /// ```
-/// use crontab::{Clocks, Crontab, Terms};
+/// use cron::{Clocks, Crontab, Terms};
 /// let text = b"0 2 * * * settle\n0 2 * * * backup\n";
 /// let crontab = Crontab::read(text, false).unwrap();
 /// let week = crontab.week(20_541, &Clocks::default(), &[]).unwrap();

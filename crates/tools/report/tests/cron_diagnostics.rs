@@ -17,7 +17,7 @@ fn source(path: &Path) -> String {
 
 #[test]
 fn codes_and_sentences_match() {
-    let source = source(Path::new("../crontab/src"));
+    let source = source(Path::new("../cron/src"));
     let messages: Value = serde_json::from_str(include_str!("../messages/cron-diagnostics.en.json")).unwrap();
     for (group, prefix) in [
         (

@@ -2,10 +2,10 @@
 
 #![cfg(feature = "triage")]
 
-use intake::{Input, Ledger, Options, analyze};
 use report::triage::plan;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use triage::{Input, Ledger, Options, analyze};
 
 const HEADER: &str = r#"{"format":"dlq-lab-redrive-ledger","version":1,"queue":"orders-dlq"}"#;
 const ARN: &str = "arn:aws:sqs:eu-west-1:123456789012:orders";
@@ -61,7 +61,7 @@ fn ledger_text(operation: &str, events: &[&str]) -> String {
     [HEADER.to_owned()].into_iter().chain(events.iter().map(line)).map(|line| line + "\n").collect()
 }
 
-fn ledger(text: &str) -> Result<Ledger, intake::Error> {
+fn ledger(text: &str) -> Result<Ledger, triage::Error> {
     Ledger::parse(Input::new("ledger.jsonl", text.as_bytes()))
 }
 

@@ -3,10 +3,10 @@
 #![cfg(feature = "triage")]
 #![expect(clippy::disallowed_methods, reason = "it reads the sample exports")]
 
-use intake::{Analysis, Input, Ledger, Options, ReadErrorCode, Reason, Terms, WarningCode, analyze};
-use report::{Format, Language, triage};
+use report::{Format, Language};
 use serde_json::{Value, json};
 use std::path::Path;
+use triage::{Analysis, Input, Ledger, Options, ReadErrorCode, Reason, Terms, WarningCode, analyze};
 
 const FORMATS: [Format; 4] = [Format::Text, Format::Markdown, Format::Csv, Format::Json];
 
@@ -25,7 +25,7 @@ fn inputs<'a>(exports: &[&'a str]) -> Vec<Input<'a>> {
 
 fn render(analysis: &Analysis<'_>, format: Format, options: report::Options) -> String {
     let mut output = Vec::new();
-    triage::write(analysis, format, &options, &mut output).unwrap();
+    report::triage::write(analysis, format, &options, &mut output).unwrap();
     String::from_utf8(output).unwrap()
 }
 
@@ -33,7 +33,7 @@ fn reasons(analysis: &Analysis<'_>) -> Vec<Option<Reason>> {
     analysis.rows().iter().map(|row| row.stopped().map(|(_, reason)| reason)).collect()
 }
 
-const SQS: &str = include_str!("../../../tests/intake/samples/sqs-1-standard.json");
+const SQS: &str = include_str!("../../../../tests/triage/samples/sqs-1-standard.json");
 
 fn bare_message(operation: &str) -> String {
     json!({ "MessageId": "m-1", "Body": json!({ "operation_id": operation }).to_string() }).to_string()
@@ -45,13 +45,16 @@ fn every_code_has_a_sentence() {
     let warnings = WarningCode::ALL.iter().map(|it| ("caution", it.as_str()));
     let refusals = ReadErrorCode::ALL.iter().map(|it| ("refusal", it.as_str()));
     for (kind, code) in reasons.chain(warnings).chain(refusals) {
-        assert!(Language::ALL.iter().all(|it| triage::sentence(kind, code, *it).is_some()), "{kind}.{code}");
+        assert!(
+            Language::ALL.iter().all(|it| report::triage::sentence(kind, code, *it).is_some()),
+            "{kind}.{code}"
+        );
     }
 }
 
 #[test]
 fn each_row_agrees_with_its_reread_message() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/intake");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/triage");
     let mut checked = 0;
     for entry in
         ["samples", "exports", "faults", "redrives"].iter().flat_map(|it| root.join(it).read_dir().unwrap())
@@ -65,7 +68,7 @@ fn each_row_agrees_with_its_reread_message() {
             let stopped = detail.verdict.gates.iter().find(|it| Some(it.gate) == detail.verdict.stopped);
             assert_eq!(row.stopped(), stopped.map(|it| (it.gate, it.reason)), "{path:?}");
             assert_eq!(row.operation(), detail.verdict.operation.as_deref(), "{path:?}");
-            assert_eq!(row.sha256(), detail.message.body().and_then(intake::Body::digest), "{path:?}");
+            assert_eq!(row.sha256(), detail.message.body().and_then(triage::Body::digest), "{path:?}");
         }
         let note = render(&analysis, Format::Markdown, report::Options::default());
         let headings = note.lines().filter(|line| line.starts_with("### "));
@@ -86,10 +89,10 @@ fn each_row_agrees_with_its_reread_message() {
 fn several_files_are_one_batch() {
     let mut analysis = analyze(&inputs(&[SQS, SQS, r#"{"Messages":[]}"#]), &options()).unwrap();
     assert_eq!(reasons(&analysis), [None, Some(Reason::SecondCopy)]);
-    assert_eq!(triage::body(&analysis, Language::En).unwrap_err().code(), "needs_letter");
+    assert_eq!(report::triage::body(&analysis, Language::En).unwrap_err().code(), "needs_letter");
     analysis.select(Some(2)).unwrap();
     assert!(render(&analysis, Format::Markdown, report::Options::default()).contains("message 2, `b:"));
-    assert_eq!(triage::command(&analysis, Language::En).unwrap_err().code(), "no_resend");
+    assert_eq!(report::triage::command(&analysis, Language::En).unwrap_err().code(), "no_resend");
     let error = analyze(&inputs(&[SQS, "a shopping list"]), &options()).unwrap_err();
     assert_eq!((error.code(), error.file()), ("refused", Some("b")));
     assert_eq!(analyze(&[], &options()).unwrap_err().code(), "refused");
@@ -127,7 +130,7 @@ fn every_format_has_warnings_and_unreadable_records() {
     for format in FORMATS {
         let text = render(&analysis, format, report::Options::default());
         for (kind, code) in [("caution", "attributes_missing"), ("flaw", "ends_too_early")] {
-            let sentence = triage::sentence(kind, code, Language::En).unwrap();
+            let sentence = report::triage::sentence(kind, code, Language::En).unwrap();
             assert!(text.contains(code) || text.contains(sentence), "{text}");
         }
     }
@@ -178,6 +181,6 @@ fn an_invalid_term_has_a_code_a_line_and_a_sentence() {
         });
         let error = result.unwrap_err();
         assert_eq!((error.code(), error.file(), error.line()), (code, Some("terms.json"), Some(2)));
-        assert!(Language::ALL.iter().all(|it| triage::error(&error, *it).contains(error.detail())));
+        assert!(Language::ALL.iter().all(|it| report::triage::error(&error, *it).contains(error.detail())));
     }
 }

@@ -18,7 +18,7 @@ use std::ops::Range;
 /// Decides for each message in the exports whether it can be redriven. All inputs form one batch.
 ///
 /// ```
-/// use intake::{Input, Options, Reason, analyze};
+/// use triage::{Input, Options, Reason, analyze};
 /// let export = br#"{"MessageId":"m-1","Body":"{\"operation_id\":\"pay-1\"}"}"#;
 /// let mut options = Options::default();
 /// options.terms.set("operation", "body.operation_id")?;
@@ -26,7 +26,7 @@ use std::ops::Range;
 /// let row = &analysis.rows()[0];
 /// assert_eq!(row.operation(), Some("pay-1"));
 /// assert_eq!(row.stopped().map(|(_, reason)| reason), Some(Reason::NotSaidToBeDead));
-/// # Ok::<(), intake::Error>(())
+/// # Ok::<(), triage::Error>(())
 /// ```
 ///
 /// # Errors

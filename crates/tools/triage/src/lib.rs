@@ -16,7 +16,7 @@
 //! - **Redrive commands are printed for the user** and never run here. Values taken from the export are quoted or validated.
 //! - **Input is untrusted.** `cargo xtask fuzz MINUTES` mutates the samples at random. It fails on a panic, a hang, or more
 //!   than 32 bytes of memory per input byte.
-//! - **The parsers are tested against real output.** `tests/intake/exports` has what servers and their tools printed, with hashes
+//! - **The parsers are tested against real output.** `tests/triage/exports` has what servers and their tools printed, with hashes
 //!   that the producers computed.
 
 #![forbid(unsafe_code)]

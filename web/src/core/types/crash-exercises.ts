@@ -1,6 +1,6 @@
 // What the core sends of `crash-levels`. `cargo xtask types` writes this file from the Rust types.
 import type { Run, Verdict, Within } from './delivery.ts';
-import type { Distractor, Submission } from './levels.ts';
+import type { Distractor, Submission } from './exercises.ts';
 import type { Outside } from './outside.ts';
 
 /** A condition that a submission must meet. */

@@ -1,5 +1,5 @@
 // What the core sends of `gradebook`. `cargo xtask types` writes this file from the Rust types.
-import type { Verdict } from './levels.ts';
+import type { Verdict } from './exercises.ts';
 
 /** A hand-in whose codes may not all count. */
 export type BrokenHandIn = {

@@ -1,5 +1,5 @@
 // What the core sends of `pattern-exercises`. `cargo xtask types` writes this file from the Rust types.
-import type { Distractor, Submission } from './levels.ts';
+import type { Distractor, Submission } from './exercises.ts';
 import type { Outside } from './outside.ts';
 import type { Guarantee } from './patterns.ts';
 

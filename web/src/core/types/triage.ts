@@ -1,4 +1,4 @@
-// What the core sends of `intake`. `cargo xtask types` writes this file from the Rust types.
+// What the core sends of `triage`. `cargo xtask types` writes this file from the Rust types.
 import type { Gate } from './lifecycle.ts';
 
 /** An SQS FIFO message group in which held messages precede messages to redrive. */

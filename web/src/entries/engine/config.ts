@@ -1,10 +1,10 @@
 // The package's `analyzeConfig`.
-import source from 'core:settings';
-import init, { ConfigAnalyzer } from 'bindings/settings.js';
+import source from 'core:config';
+import init, { ConfigAnalyzer } from 'bindings/config.js';
 import { compile } from '../../core/core.ts';
 import { defined, type Inputs, toFiles } from '../../core/inputs.ts';
 import type { ReportFormat, ReportLanguage, ReportOptions } from '../../core/types/report.ts';
-import type { ConfigOptions as AllOptions, ConfigResult, ConfigRule, Diagnostic, DiagnosticText, Fix } from '../../core/types/settings.ts';
+import type { ConfigOptions as AllOptions, ConfigResult, ConfigRule, Diagnostic, DiagnosticText, Fix } from '../../core/types/config.ts';
 
 export type ConfigOptions = Partial<AllOptions>;
 

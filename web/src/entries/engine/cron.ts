@@ -1,9 +1,9 @@
 // The package's `analyzeCron`.
-import source from 'core:crontab';
-import init from 'bindings/crontab.js';
+import source from 'core:cron';
+import init from 'bindings/cron.js';
 import { compile } from '../../core/core.ts';
 import { defined, type Inputs } from '../../core/inputs.ts';
-import type { CronAnalysis as CronData, CronMessages } from '../../core/types/crontab.ts';
+import type { CronAnalysis as CronData, CronMessages } from '../../core/types/cron.ts';
 import type { ReportFormat, ReportLanguage, ReportOptions } from '../../core/types/report.ts';
 import { analyze } from '../../tools/cron/cron-core.ts';
 import type { CronOptions } from '../../tools/cron/cron-options.ts';

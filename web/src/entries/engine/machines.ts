@@ -9,7 +9,7 @@ import type { Inputs } from '../../core/inputs.ts';
 import type { DeadLetterAnalysis, TriageOptions } from './triage.ts';
 import type { Row as ClocksRow, ScreenView as ClocksScreen } from '../../core/types/clocks.ts';
 import type { Cell as CrashCell, ScreenView as CrashScreen } from '../../core/types/delivery.ts';
-import type { Row as CodeRow } from '../../core/types/levels.ts';
+import type { Row as CodeRow } from '../../core/types/exercises.ts';
 import type { ScreenView as TimersScreen, VariantRow } from '../../core/types/timers.ts';
 import type { ScreenView as WorkflowScreen } from '../../core/types/workflow.ts';
 

@@ -1,7 +1,7 @@
 // Completion codes of any exercise, each replayed by the lab that it is of.
 import verifiers from 'virtual:headless-verifiers';
 import { mergeVerdicts, type Verifier } from '../../core/verifier.ts';
-import type { Row } from '../../core/types/levels.ts';
+import type { Row } from '../../core/types/exercises.ts';
 
 async function customVerifier(source: Uint8Array | string | object): Promise<Verifier> {
   const loaded = await (await import('../../exercises/dlq/custom/load.ts')).loadCustomExercise(source);

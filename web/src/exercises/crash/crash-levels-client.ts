@@ -1,6 +1,6 @@
 // The page's client of the levels on crashes: the level files, their grading, and the lab they are played in.
-import source from 'core:crash_levels';
-import initCrashLevels, { CrashLevelsLab, DeliveryLab } from 'bindings/crash_levels.js';
+import source from 'core:crash_exercises';
+import initCrashLevels, { CrashLevelsLab, DeliveryLab } from 'bindings/crash_exercises.js';
 import { ExerciseClient } from '../../core/exercise-client.ts';
 import { compile } from '../../core/core.ts';
 import type { CrashGrade, CrashLevel } from './crash-levels-view.ts';

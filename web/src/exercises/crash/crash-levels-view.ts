@@ -1,6 +1,6 @@
 // The levels of the crash points, named apart from those of the other labs.
-import type { Grade } from '../../core/types/crash-levels.ts';
-import type { GradeView } from '../../core/types/levels.ts';
+import type { Grade } from '../../core/types/crash-exercises.ts';
+import type { GradeView } from '../../core/types/exercises.ts';
 
-export type { Level as CrashLevel } from '../../core/types/crash-levels.ts';
+export type { Level as CrashLevel } from '../../core/types/crash-exercises.ts';
 export type CrashGrade = GradeView<Grade>;

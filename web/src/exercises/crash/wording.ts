@@ -1,5 +1,5 @@
 // Goals of a level of the crash points in words.
-import type { Goal } from '../../core/types/crash-levels.ts';
+import type { Goal } from '../../core/types/crash-exercises.ts';
 import { crashLevelsTexts } from './words.en.ts';
 import { deliveryTexts } from '../../labs/delivery/words.en.ts';
 import { wordsOfRun } from '../../labs/delivery/texts.ts';

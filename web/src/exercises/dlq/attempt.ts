@@ -1,6 +1,6 @@
 // One try of a level: what was done, predicted, written and switched in it, and the core's judgement of that.
 import { type Level, type LevelsEngine, type NamedLevel } from './levels-client.ts';
-import type { Grade, GradeView } from '../../core/types/levels.ts';
+import type { Grade, GradeView } from '../../core/types/exercises.ts';
 import type { NoteView, ProspectView } from '../../core/view.ts';
 import type { Step } from '../../ui/lab.ts';
 import { course, type RuleChoice, written } from '../../labs/model-checker/rules.ts';

@@ -1,12 +1,12 @@
 // The page's client of the lifecycle's levels: the level files, their grading, and the lab that each one starts.
-import initLevels, { LevelsLab, LifecycleLab } from 'bindings/levels.js';
-import source from 'core:levels';
+import initLevels, { LevelsLab, LifecycleLab } from 'bindings/exercises.js';
+import source from 'core:exercises';
 import type { Verifier } from '../../core/verifier.ts';
 import { compile } from '../../core/core.ts';
 import { LifecycleEngine } from '../../labs/lifecycle/lifecycle-client.ts';
 import { type Named, sorted, type Submission } from '../../core/level-files.ts';
 import type { ExpiryCheck, LateRedrive, NoteReview } from '../../core/types/lesson-scenes.ts';
-import type { Grade, GradeView, Level, Row } from '../../core/types/levels.ts';
+import type { Grade, GradeView, Level, Row } from '../../core/types/exercises.ts';
 import type { NoteView } from '../../core/view.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { LifecycleStory } from './stories.ts';

@@ -1,6 +1,6 @@
 // The exercise on gates that were turned off: a switch for each, and the model checker's counterexamples.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Grade } from '../../core/types/levels.ts';
+import type { Grade } from '../../core/types/exercises.ts';
 import { checkbox } from '../../ui/controls.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { LevelsText } from '../../ui/text/levels.ts';

@@ -7,7 +7,7 @@ import { flowLevels } from './flow-levels.ts';
 import type { FlowGrade } from './flow-levels-view.ts';
 import { runRedrive } from './redrive-run.ts';
 import type { Submission } from '../../core/level-files.ts';
-import type { Row } from '../../core/types/levels.ts';
+import type { Row } from '../../core/types/exercises.ts';
 
 let instance: FlowLevelsLab | undefined;
 const levels = () => (instance ??= new FlowLevelsLab(flowLevels));

@@ -1,5 +1,5 @@
 // Goals of a level of the flows, and what was measured of them, in words.
-import type { Figure, Goal } from '../../core/types/flow-levels.ts';
+import type { Figure, Goal } from '../../core/types/flow-exercises.ts';
 import type { FlowText } from '../../labs/flow/words.en.ts';
 import type { FlowLevelsText } from './words.en.ts';
 import { rows } from '../../labs/flow/figures.ts';

@@ -2,7 +2,7 @@
 import { PatternExercisesLab } from 'bindings/patterns.js';
 import { ExerciseClient } from '../../core/exercise-client.ts';
 import { sorted } from '../../core/level-files.ts';
-import type { GradeView } from '../../core/types/levels.ts';
+import type { GradeView } from '../../core/types/exercises.ts';
 import type { Grade, PatternExercise } from '../../core/types/pattern-exercises.ts';
 import { loadCore } from '../../labs/patterns/client.ts';
 

@@ -3,7 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import type { Named } from '../../core/level-files.ts';
-import type { GradeView } from '../../core/types/levels.ts';
+import type { GradeView } from '../../core/types/exercises.ts';
 import type { Goal, Grade, PatternExercise } from '../../core/types/pattern-exercises.ts';
 import { startOf } from '../../labs/patterns/links.ts';
 import { base } from '../../ui/base.ts';

@@ -1,6 +1,6 @@
 // The page's client of the levels on timers, clocks and workflows: the level files and their grading.
-import source from 'core:schedule_levels';
-import initScheduleLevels, { ClocksLab, PayoutTimeoutLab, ScheduleLevelsLab, TimersLab, WorkflowLab } from 'bindings/schedule_levels.js';
+import source from 'core:schedule_exercises';
+import initScheduleLevels, { ClocksLab, PayoutTimeoutLab, ScheduleLevelsLab, TimersLab, WorkflowLab } from 'bindings/schedule_exercises.js';
 import { ClocksEngine } from '../../labs/clocks/clocks-client.ts';
 import { ExerciseClient } from '../../core/exercise-client.ts';
 import { compile } from '../../core/core.ts';

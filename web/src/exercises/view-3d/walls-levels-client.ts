@@ -1,6 +1,6 @@
 // The page's client of the levels on the three walls: the level files, their grading, and the lab they are played in.
-import source from 'core:walls_levels';
-import initWallsLevels, { WallsLab, WallsLevelsLab } from 'bindings/walls_levels.js';
+import source from 'core:walls_exercises';
+import initWallsLevels, { WallsLab, WallsLevelsLab } from 'bindings/walls_exercises.js';
 import { ExerciseClient } from '../../core/exercise-client.ts';
 import { compile } from '../../core/core.ts';
 import { sorted } from '../../core/level-files.ts';

@@ -1,6 +1,6 @@
 // The tasks in order. Their code comes from the files that the core's tests check.
-import javascriptLifecycle from '../../../../crates/codecheck/starters/lifecycle.js?raw';
-import pythonLifecycle from '../../../../crates/codecheck/starters/lifecycle.py?raw';
+import javascriptLifecycle from '../../../../crates/tools/codecheck/starters/lifecycle.js?raw';
+import pythonLifecycle from '../../../../crates/tools/codecheck/starters/lifecycle.py?raw';
 import { type CodeLanguage, codeLanguages } from '../../core/code-language.ts';
 import { withTodos } from './todos.ts';
 
@@ -34,7 +34,7 @@ export const isScored = (name: TaskName): boolean => scoredTasks.some((it) => it
 
 export const isTask = (name: string): name is TaskName => Object.hasOwn(tasks, name);
 
-const files = import.meta.glob<string>('../../../../crates/codecheck/exercises/*.{js,py}', {
+const files = import.meta.glob<string>('../../../../crates/tools/codecheck/exercises/*.{js,py}', {
   eager: true,
   query: '?raw',
   import: 'default',
@@ -49,7 +49,7 @@ const withoutComments = (source: string, language: CodeLanguage): string =>
   source.replaceAll('\r', '').replace(comments[language], '').trimStart();
 
 const exerciseFile = (task: TaskName, kind: 'starter' | 'solution', language: CodeLanguage): string =>
-  withoutComments(files[`../../../../crates/codecheck/exercises/${task}.${kind}.${codeLanguages[language].extension}`] ?? '', language);
+  withoutComments(files[`../../../../crates/tools/codecheck/exercises/${task}.${kind}.${codeLanguages[language].extension}`] ?? '', language);
 
 export const starterOf = (task: TaskName, language: CodeLanguage): string =>
   task === 'state-machine'

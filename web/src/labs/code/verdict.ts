@@ -1,5 +1,5 @@
 // The result of a check in one or two sentences, beside the editor.
-import misuses from '../../../../crates/report/src/check/misuse.json' with { type: 'json' };
+import misuses from '../../../../crates/tools/report/src/check/misuse.json' with { type: 'json' };
 import type { HandlerCounterexample, HandlerProblem, HandlerReport, SqlAdvice } from '../../core/types/code-handler.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { type Changes, describeChanges } from './changes.ts';

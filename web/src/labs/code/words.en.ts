@@ -1,6 +1,6 @@
 // The code lab's text in English. Backticks mark code.
-import messages from '../../../../crates/report/messages/check.en.json' with { type: 'json' };
-import handler from '../../../../crates/report/messages/check-handler.en.json' with { type: 'json' };
+import messages from '../../../../crates/tools/report/messages/check.en.json' with { type: 'json' };
+import handler from '../../../../crates/tools/report/messages/check-handler.en.json' with { type: 'json' };
 import { counted } from '../../ui/text/counted.ts';
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';

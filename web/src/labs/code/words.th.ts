@@ -1,6 +1,6 @@
 // The code lab's text in Thai. Backticks mark code.
-import messages from '../../../../crates/report/messages/check.th.json' with { type: 'json' };
-import handler from '../../../../crates/report/messages/check-handler.th.json' with { type: 'json' };
+import messages from '../../../../crates/tools/report/messages/check.th.json' with { type: 'json' };
+import handler from '../../../../crates/tools/report/messages/check-handler.th.json' with { type: 'json' };
 import tasks from './stories.th.json' with { type: 'json' };
 import type { CodeWords } from './words.en.ts';
 

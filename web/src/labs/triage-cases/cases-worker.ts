@@ -1,6 +1,6 @@
 // The worker of the triage cases.
-import source from 'core:dead_letter';
-import init from 'bindings/dead_letter.js';
+import source from 'core:triage';
+import init from 'bindings/triage.js';
 import { expose } from '../../core/worker-replies.ts';
 import { decideCase } from './decide-case.ts';
 

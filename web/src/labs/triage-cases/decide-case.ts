@@ -1,6 +1,6 @@
 // Analyzes a practice case inside the cases' worker.
-import { TriageAnalyzer } from 'bindings/dead_letter.js';
-import type { TriageGate, TriageResult } from '../../core/types/intake.ts';
+import { TriageAnalyzer } from 'bindings/triage.js';
+import type { TriageGate, TriageResult } from '../../core/types/triage.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { TriageCase } from './cases.ts';
 

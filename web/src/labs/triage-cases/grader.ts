@@ -2,7 +2,7 @@
 import source from 'core:patterns';
 import init, { CaseKeys } from 'bindings/patterns.js';
 import { compile } from '../../core/core.ts';
-import type { Row } from '../../core/types/levels.ts';
+import type { Row } from '../../core/types/exercises.ts';
 import type { Verifier } from '../../core/verifier.ts';
 import type { Gate } from '../../core/view.ts';
 import { cases } from './cases.ts';

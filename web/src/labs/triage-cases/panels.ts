@@ -1,6 +1,6 @@
 // The panels of a case: its evidence, its export with the team's policy, the gates, and the question after Hold.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { TriageGate } from '../../core/types/intake.ts';
+import type { TriageGate } from '../../core/types/triage.ts';
 import type { Gate } from '../../core/view.ts';
 import { signs } from '../../ui/gate-signs.ts';
 import { gates } from '../../ui/gates.ts';

@@ -72,7 +72,7 @@ export function labels(screen: WallsScreen, words: WallsText, hasMessage: boolea
 /** Where each group starts in the list of surfaces that `Stage.draw` returns. */
 const SURFACES = { firstFloor: 0, lastFloor: 6, states: 12, names: 16, sign: 19 };
 
-/** A wall's cells in the coordinates of its name: the measures of `crates/stage/src/plan.rs`, at 0.052 per unit. */
+/** A wall's cells in the coordinates of its name: the measures of `crates/labs/view3d/src/plan.rs`, at 0.052 per unit. */
 const CELLS = { left: -5.8, top: 5.4, width: 230.8, height: 134.6 };
 
 /** The overview labels its axes at the first wall, and leaves the names of the conditions to the other views. */

@@ -1,6 +1,6 @@
 // The page's client of the picture of the three walls.
-import initStage, { Stage } from 'bindings/stage.js';
-import source from 'core:stage';
+import initStage, { Stage } from 'bindings/view3d.js';
+import source from 'core:view3d';
 import { compile } from '../../core/core.ts';
 
 export type { Stage };

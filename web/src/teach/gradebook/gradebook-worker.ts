@@ -2,7 +2,7 @@
 import source from 'core:gradebook';
 import initGradebook, { ClassGradebook } from 'bindings/gradebook.js';
 import type { Catalog, Options, Reading, Refusal, Table } from '../../core/types/gradebook.ts';
-import type { Row } from '../../core/types/levels.ts';
+import type { Row } from '../../core/types/exercises.ts';
 import { expose } from '../../core/worker-replies.ts';
 import { type CodeWords, codesCsv } from '../../ui/shell/csv.ts';
 

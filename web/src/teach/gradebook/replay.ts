@@ -1,7 +1,7 @@
 // Replays each distinct code once, with the verifier of its own set, in slices that keep the page responsive.
 import { exerciseOf } from '../../core/links.ts';
 import { pause } from '../../core/pause.ts';
-import type { Row } from '../../core/types/levels.ts';
+import type { Row } from '../../core/types/exercises.ts';
 import type { GradedSet, OwnExercise } from './sets.ts';
 
 const SLICE_MS = 10;

@@ -3,7 +3,7 @@
 import source from 'core:class';
 import initClass, { ClassPoll } from 'bindings/class.js';
 import { compile } from '../../core/core.ts';
-import type { PollChoice, PollResult, PollView, Tally } from '../../core/types/levels.ts';
+import type { PollChoice, PollResult, PollView, Tally } from '../../core/types/exercises.ts';
 
 export type { PollChoice, PollResult, PollView, Tally };
 

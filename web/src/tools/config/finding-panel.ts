@@ -1,7 +1,7 @@
 // One finding: what goes wrong, the failing run, the fix and the rule's explanation.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { Adjustable, Diagnostic, FileChange, Fix } from '../../core/types/settings.ts';
+import type { Adjustable, Diagnostic, FileChange, Fix } from '../../core/types/config.ts';
 import { splitLines } from './project.ts';
 import { runPicture } from './run-picture.ts';
 import { locationButton, type View } from './view.ts';

@@ -1,5 +1,5 @@
 // A link to the flow lab, where ten thousand messages meet this queue's visibility timeout and attempt limit.
-import type { QueueReport, SettingId } from '../../core/types/settings.ts';
+import type { QueueReport, SettingId } from '../../core/types/config.ts';
 
 const MESSAGES = 10_000;
 

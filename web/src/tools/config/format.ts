@@ -1,5 +1,5 @@
 // Formats durations, positions, errors, and the names and values of settings.
-import type { ConfigError, Location, SettingId } from '../../core/types/settings.ts';
+import type { ConfigError, Location, SettingId } from '../../core/types/config.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { settingNames } from './setting-names.ts';
 import type { SettingsText } from './words.en.ts';

@@ -1,5 +1,5 @@
 // What the user gave the checker. A project is immutable, so Undo keeps earlier ones as they are.
-import type { ConfigOptions, FileChange } from '../../core/types/settings.ts';
+import type { ConfigOptions, FileChange } from '../../core/types/config.ts';
 import { example } from './example.ts';
 
 export interface SourceFile {

@@ -1,7 +1,7 @@
 // Asks for the values that the config does not contain, and lists the answers in use.
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { Consequence, OpenQuestion } from '../../core/types/settings.ts';
+import type { Consequence, OpenQuestion } from '../../core/types/config.ts';
 import { plainDigits } from '../../ui/shell/typed-number.ts';
 import { ruleTitle, type View } from './view.ts';
 

@@ -1,6 +1,6 @@
 // What the check of the selected queue is based on: its settings, thresholds, assumptions and rules.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { ConfigValue, Margins, QueueReport } from '../../core/types/settings.ts';
+import type { ConfigValue, Margins, QueueReport } from '../../core/types/config.ts';
 import { fold } from '../../ui/fold.ts';
 import { plainDigits } from '../../ui/shell/typed-number.ts';
 import type { Project } from './project.ts';

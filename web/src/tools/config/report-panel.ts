@@ -1,7 +1,7 @@
 // Exports the report, and points to the CLI and the related labs.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LabId } from '../../core/manifest.ts';
-import type { QueueReport } from '../../core/types/settings.ts';
+import type { QueueReport } from '../../core/types/config.ts';
 import { checkbox } from '../../ui/controls.ts';
 import { download } from '../../ui/download.ts';
 import { fold } from '../../ui/fold.ts';

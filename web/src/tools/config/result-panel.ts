@@ -1,7 +1,7 @@
 // The result: every finding, each queue's status, and the files that were not checked.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { ConfigError, ConfigResult, QueueReport } from '../../core/types/settings.ts';
+import type { ConfigError, ConfigResult, QueueReport } from '../../core/types/config.ts';
 import { findingPanel } from './finding-panel.ts';
 import { exportCommands } from './input-panel.ts';
 import { settingsTable } from './queue-panel.ts';

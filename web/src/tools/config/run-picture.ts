@@ -1,6 +1,6 @@
 // One message on the line of time: what its queue shows, and each delivery of it below; the steps as a list say the same.
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
-import type { Event, Step } from '../../core/types/settings.ts';
+import type { Event, Step } from '../../core/types/config.ts';
 import type { SettingsText } from './words.en.ts';
 
 export const pictureStyles = css`

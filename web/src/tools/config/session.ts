@@ -1,7 +1,7 @@
 // The checker's state: the project, its undo history, the latest result and what is selected in it.
 import type { ReactiveControllerHost } from 'lit';
 import type { Remote } from '../../core/remote.ts';
-import type { ConfigScreen, Diagnostic, Fix, Location, QueueReport } from '../../core/types/settings.ts';
+import type { ConfigScreen, Diagnostic, Fix, Location, QueueReport } from '../../core/types/config.ts';
 import { LatestAnswer } from '../../ui/latest-answer.ts';
 import { changedLines, exampleProject, isReplacement, newProject, type Project, type SourceFile } from './project.ts';
 import type { Change, Checked, ConfigWorker } from './settings-worker.ts';

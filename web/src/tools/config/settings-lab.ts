@@ -4,7 +4,7 @@ import workerUrl from 'core:tools/config/settings-worker';
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { Remote } from '../../core/remote.ts';
-import type { Diagnostic } from '../../core/types/settings.ts';
+import type { Diagnostic } from '../../core/types/config.ts';
 import { copy } from '../../ui/clipboard.ts';
 import { download } from '../../ui/download.ts';
 import { tell } from '../../ui/lab.ts';

@@ -1,5 +1,5 @@
 // The totals of an analysis, and the sentence that the result area announces.
-import type { ConfigResult, ConfigTotals } from '../../core/types/settings.ts';
+import type { ConfigResult, ConfigTotals } from '../../core/types/config.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { View } from './view.ts';
 

@@ -1,6 +1,6 @@
 // What every panel of the checker renders from.
 import { html, type TemplateResult } from 'lit';
-import type { ConfigMessages, Location } from '../../core/types/settings.ts';
+import type { ConfigMessages, Location } from '../../core/types/config.ts';
 import type { Formatter } from './format.ts';
 import type { Session } from './session.ts';
 import type { SettingsText } from './words.en.ts';

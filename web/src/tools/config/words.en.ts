@@ -1,5 +1,5 @@
 // The queue config checker's text in English. The text of rules and questions comes from the core.
-import messages from '../../../../crates/report/messages/config.en.json' with { type: 'json' };
+import messages from '../../../../crates/tools/report/messages/config.en.json' with { type: 'json' };
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
 

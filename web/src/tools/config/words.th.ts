@@ -1,5 +1,5 @@
 // The queue config checker's text in Thai.
-import messages from '../../../../crates/report/messages/config.th.json' with { type: 'json' };
+import messages from '../../../../crates/tools/report/messages/config.th.json' with { type: 'json' };
 import type { SettingsText } from './words.en.ts';
 
 export const words: SettingsText = {

@@ -1,7 +1,7 @@
 // The load around the selected day's peak, above a draggable bar for each job.
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { CronAnalysis, Lane, Move, Preview, Run } from '../../core/types/crontab.ts';
+import type { CronAnalysis, Lane, Move, Preview, Run } from '../../core/types/cron.ts';
 import type { Drag } from './drag.ts';
 import { clockTime, command, DAY_MINUTES, truncate } from './format.ts';
 import { strip } from './strip.ts';

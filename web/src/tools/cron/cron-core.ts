@@ -1,5 +1,5 @@
 // Calls the cron analyzer with this machine's clock and time zone database.
-import { CronAnalyzer } from 'bindings/crontab.js';
+import { CronAnalyzer } from 'bindings/cron.js';
 import { defined, type Inputs, toFiles } from '../../core/inputs.ts';
 import { type CronOptions, localZone } from './cron-options.ts';
 import { zoneOf } from './zones.ts';

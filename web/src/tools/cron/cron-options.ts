@@ -1,5 +1,5 @@
 // The options of a cron analysis.
-import type { CronOptions as AllOptions, CronJobOptions } from '../../core/types/crontab.ts';
+import type { CronOptions as AllOptions, CronJobOptions } from '../../core/types/cron.ts';
 import { plainDigits } from '../../ui/shell/typed-number.ts';
 
 /** `now` and `zone` default to this machine's clock and time zone. */

@@ -5,7 +5,7 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { Remote } from '../../core/remote.ts';
-import type { Failure, Obstacle, Preview } from '../../core/types/crontab.ts';
+import type { Failure, Obstacle, Preview } from '../../core/types/cron.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { copy } from '../../ui/clipboard.ts';
 import { tell } from '../../ui/lab.ts';

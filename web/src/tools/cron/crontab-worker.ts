@@ -1,8 +1,8 @@
 // The cron analyzer's worker. It keeps the latest analysis for drag previews and reports.
-import source from 'core:crontab';
-import init, { type CronAnalyzer, decode_utf16 } from 'bindings/crontab.js';
+import source from 'core:cron';
+import init, { type CronAnalyzer, decode_utf16 } from 'bindings/cron.js';
 import { isRefused } from '../../core/refused.ts';
-import type { CronAnalysis, CronMessages, Failure, Preview } from '../../core/types/crontab.ts';
+import type { CronAnalysis, CronMessages, Failure, Preview } from '../../core/types/cron.ts';
 import type { ReportFormat, ReportOptions } from '../../core/types/report.ts';
 import { expose } from '../../core/worker-replies.ts';
 import type { Language } from '../../ui/text/language.ts';

@@ -1,6 +1,6 @@
 // Diagnostics with severity and line, most severe first, and the automatically fixed files.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { CronFile, CronSeverity } from '../../core/types/crontab.ts';
+import type { CronFile, CronSeverity } from '../../core/types/cron.ts';
 import { download } from '../../ui/download.ts';
 import { icon } from '../../ui/shell/icon.ts';
 import { type Location, locationButton, moreButton, type Paging, type View } from './view.ts';

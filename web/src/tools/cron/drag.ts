@@ -1,5 +1,5 @@
 // Moves a job's bar by pointer or keyboard, with at most one preview request in flight.
-import type { Preview } from '../../core/types/crontab.ts';
+import type { Preview } from '../../core/types/cron.ts';
 
 /** The pointer's step in minutes, when a minute is narrower than `MIN_MINUTE_PIXELS`. */
 const SNAP = 5;

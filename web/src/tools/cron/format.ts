@@ -1,6 +1,6 @@
 // Formats numbers, times and commands for display.
 import { html, type TemplateResult } from 'lit';
-import type { Date as CalendarDay, RunTime } from '../../core/types/crontab.ts';
+import type { Date as CalendarDay, RunTime } from '../../core/types/cron.ts';
 
 export const MAX_COMMAND_LENGTH = 80;
 export const DAY_MINUTES = 1440;

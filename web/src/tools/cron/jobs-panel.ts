@@ -1,6 +1,6 @@
 // Each job's description and next run, and its duration, weight and dependency.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { CronJob } from '../../core/types/crontab.ts';
+import type { CronJob } from '../../core/types/cron.ts';
 import { checkbox } from '../../ui/controls.ts';
 import { type Choice, numberField, selectField } from './fields.ts';
 import { defaultJob, type JobForm } from './form.ts';

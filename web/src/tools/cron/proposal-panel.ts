@@ -1,6 +1,6 @@
 // The jobs that were moved, and the updated files.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { CronFile, Spread } from '../../core/types/crontab.ts';
+import type { CronFile, Spread } from '../../core/types/cron.ts';
 import { downloadSchedule, fixList } from './diagnostics.ts';
 import { command, exactText } from './format.ts';
 import { jobName, type View } from './view.ts';

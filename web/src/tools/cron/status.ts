@@ -1,5 +1,5 @@
 // The result in a sentence or two, for the dock.
-import type { CronJob, Obstacle, Preview, Spread } from '../../core/types/crontab.ts';
+import type { CronJob, Obstacle, Preview, Spread } from '../../core/types/cron.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { groupedDiagnostics } from './diagnostics.ts';
 import { clockTime } from './format.ts';

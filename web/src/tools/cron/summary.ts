@@ -1,6 +1,6 @@
 // A schedule in plain language, with its next runs.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { CronJob } from '../../core/types/crontab.ts';
+import type { CronJob } from '../../core/types/cron.ts';
 import { command } from './format.ts';
 import type { View } from './view.ts';
 

@@ -1,6 +1,6 @@
 // What the panels render from: the form, and the analysis in the current language.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { CronAnalysis, CronJob, CronMessages, Preview } from '../../core/types/crontab.ts';
+import type { CronAnalysis, CronJob, CronMessages, Preview } from '../../core/types/cron.ts';
 import type { FileContents } from './crontab-worker.ts';
 import type { Form } from './form.ts';
 import { type Formatter, truncate } from './format.ts';

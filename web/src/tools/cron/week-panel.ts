@@ -1,6 +1,6 @@
 // The load on each day of the week, and the effect of daylight saving time.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { DayView, WeekView } from '../../core/types/crontab.ts';
+import type { DayView, WeekView } from '../../core/types/cron.ts';
 import { clockTime, command, DAY_MINUTES, isoDate } from './format.ts';
 import { strip } from './strip.ts';
 import { jobName, loads, type View } from './view.ts';

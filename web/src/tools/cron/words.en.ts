@@ -1,5 +1,5 @@
 // The cron analyzer's English text. Descriptions, diagnostics and errors come from the report crate.
-import type { Obstacle } from '../../core/types/crontab.ts';
+import type { Obstacle } from '../../core/types/cron.ts';
 import { counted } from '../../ui/text/counted.ts';
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';

@@ -2,7 +2,7 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, query, state } from 'lit/decorators.js';
 import { isRefused } from '../../core/refused.ts';
-import type { TriageScreen } from '../../core/types/intake.ts';
+import type { TriageScreen } from '../../core/types/triage.ts';
 import { copy } from '../../ui/clipboard.ts';
 import { checkbox } from '../../ui/controls.ts';
 import { download } from '../../ui/download.ts';

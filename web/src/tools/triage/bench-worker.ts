@@ -1,9 +1,9 @@
 // The triage worker: it reads files, runs the analysis and writes downloads while the page stays responsive.
-import source from 'core:dead_letter';
-import init, { TriageSession, TriageSetup } from 'bindings/dead_letter.js';
+import source from 'core:triage';
+import init, { TriageSession, TriageSetup } from 'bindings/triage.js';
 import { type Zippable, zipSync } from 'fflate';
 import { isRefused } from '../../core/refused.ts';
-import type { TermEdit, TriageScreen } from '../../core/types/intake.ts';
+import type { TermEdit, TriageScreen } from '../../core/types/triage.ts';
 import { expose } from '../../core/worker-replies.ts';
 import { bytesOf, changeFiles, Rejection } from './files.ts';
 import type { Bytes, Change, Display, Inputs, Output, Progress, Result, State, Systems } from './protocol.ts';

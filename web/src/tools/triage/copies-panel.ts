@@ -1,6 +1,6 @@
 // The question whether messages with equal payloads are one operation.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { CopySet, TriageScreen } from '../../core/types/intake.ts';
+import type { CopySet, TriageScreen } from '../../core/types/triage.ts';
 import { segments } from '../../ui/shell/segments.ts';
 import type { Context } from './context.ts';
 import { count } from './format.ts';

@@ -1,7 +1,7 @@
 // The controls for evidence: a report that is pasted, and the question which column of each file has the outcome.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { JoinSummary, TriageScreen } from '../../core/types/intake.ts';
+import type { JoinSummary, TriageScreen } from '../../core/types/triage.ts';
 import type { Context } from './context.ts';
 import { hasRowPath } from './group-values.ts';
 import type { InputFile } from './protocol.ts';

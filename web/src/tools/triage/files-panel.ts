@@ -1,6 +1,6 @@
 // The evidence, ledger and rules in use, and the files that can be saved.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { RuleView, TermEdit, TriageScreen } from '../../core/types/intake.ts';
+import type { RuleView, TermEdit, TriageScreen } from '../../core/types/triage.ts';
 import { download } from '../../ui/download.ts';
 import type { Context } from './context.ts';
 import { count } from './format.ts';

@@ -1,5 +1,5 @@
 // Reads the user's files in the worker, detects what each one is, and merges them into the inputs.
-import { TriageSetup } from 'bindings/dead_letter.js';
+import { TriageSetup } from 'bindings/triage.js';
 import {
   type Bytes,
   type Change,

@@ -1,6 +1,6 @@
 // What the analysis found besides the decisions: warnings, unreadable records and an agent's tool calls.
 import { html, nothing } from 'lit';
-import type { TriageNotice, TriageScreen } from '../../core/types/intake.ts';
+import type { TriageNotice, TriageScreen } from '../../core/types/triage.ts';
 import type { Context } from './context.ts';
 import { count, withCode } from './format.ts';
 import { ofKind } from './protocol.ts';

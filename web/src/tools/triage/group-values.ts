@@ -1,5 +1,5 @@
 // Puts the values of a group, or of one message, into words.
-import type { GroupValue, JoinSummary, MessageGroup, TriageScreen } from '../../core/types/intake.ts';
+import type { GroupValue, JoinSummary, MessageGroup, TriageScreen } from '../../core/types/triage.ts';
 import type { BenchText } from './words.en.ts';
 
 export interface Part {

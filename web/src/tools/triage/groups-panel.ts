@@ -1,6 +1,6 @@
 // The table of groups: what each contains, its two questions and its result.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { EvidenceDoubt, MessageGroup, TriageScreen } from '../../core/types/intake.ts';
+import type { EvidenceDoubt, MessageGroup, TriageScreen } from '../../core/types/triage.ts';
 import { segments } from '../../ui/shell/segments.ts';
 import type { Context } from './context.ts';
 import { outcomeQuestions } from './evidence-panel.ts';

@@ -1,7 +1,7 @@
 // An expanded group: its messages, and the gates, body and redrive command of the selected one.
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import type { GateView, GroupFilter, MessageGroup, MessageView, TriageScreen } from '../../core/types/intake.ts';
+import type { GateView, GroupFilter, MessageGroup, MessageView, TriageScreen } from '../../core/types/triage.ts';
 import { button } from '../../ui/controls.ts';
 import { fold } from '../../ui/fold.ts';
 import { signs } from '../../ui/gate-signs.ts';

@@ -1,5 +1,5 @@
 // Totals and colors for the causes that the core reports.
-import type { TriageCause, TriageOutcome } from '../../core/types/intake.ts';
+import type { TriageCause, TriageOutcome } from '../../core/types/triage.ts';
 
 type Tone = 'pass' | 'unknown' | 'hold';
 

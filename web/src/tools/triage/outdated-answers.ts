@@ -1,5 +1,5 @@
 // Finds the answers that a change would extend to messages that the user has not seen. Answers that hold messages are kept.
-import type { CopySet, JoinSummary, RuleView, TermEdit, TriageScreen } from '../../core/types/intake.ts';
+import type { CopySet, JoinSummary, RuleView, TermEdit, TriageScreen } from '../../core/types/triage.ts';
 import { hasRowPath } from './group-values.ts';
 
 /** Whether a rule selects messages by their row in this file. */

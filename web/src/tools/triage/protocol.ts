@@ -1,5 +1,5 @@
 // The messages between the triage page and its worker. Each request has all inputs, so a restarted worker can answer it.
-import type { GroupFilter, TermEdit, TriageScreen } from '../../core/types/intake.ts';
+import type { GroupFilter, TermEdit, TriageScreen } from '../../core/types/triage.ts';
 import type { ReportOptions } from '../../core/types/report.ts';
 
 /** The size limit for all files together. */

@@ -1,7 +1,7 @@
 // The totals, the open questions, the approval and the redrive plan.
 import { html, nothing, type TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
-import type { TriageScreen } from '../../core/types/intake.ts';
+import type { TriageScreen } from '../../core/types/triage.ts';
 import type { Context } from './context.ts';
 import { count } from './format.ts';
 import { byCause, toneOf } from './outcomes.ts';

@@ -1,7 +1,7 @@
 // The sample incident, with every question answered except the approval.
-import log from '../../../../tests/intake/incident/consumer-log.csv?raw';
-import messages from '../../../../tests/intake/incident/export.json?raw';
-import provider from '../../../../tests/intake/incident/provider.csv?raw';
+import log from '../../../../tests/triage/incident/consumer-log.csv?raw';
+import messages from '../../../../tests/triage/incident/export.json?raw';
+import provider from '../../../../tests/triage/incident/provider.csv?raw';
 import { encode, type FileKind, type InputFile, type Inputs } from './protocol.ts';
 
 const file = (name: string, kind: FileKind, text: string): InputFile => ({ id: name, name, kind, content: encode(text) });

@@ -1,7 +1,7 @@
 // The triage page's state and undo history. Actions run in order; one that fails or is cancelled changes nothing.
 import workerUrl from 'core:tools/triage/bench-worker';
 import { type Calls, NotLoaded, Remote } from '../../core/remote.ts';
-import type { GroupFilter, TermEdit, TriageScreen } from '../../core/types/intake.ts';
+import type { GroupFilter, TermEdit, TriageScreen } from '../../core/types/triage.ts';
 import type { TriageWorker } from './bench-worker.ts';
 import { outdatedAnswers } from './outdated-answers.ts';
 import {

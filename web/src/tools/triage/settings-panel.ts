@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
-import type { TriageScreen } from '../../core/types/intake.ts';
+import type { TriageScreen } from '../../core/types/triage.ts';
 import { checkbox } from '../../ui/controls.ts';
 import type { Context } from './context.ts';
 import type { Selector } from './session.ts';

@@ -2,7 +2,7 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { property, state } from 'lit/decorators.js';
 import type { Named } from '../../core/level-files.ts';
-import type { Grade, GradeView, Row } from '../../core/types/levels.ts';
+import type { Grade, GradeView, Row } from '../../core/types/exercises.ts';
 import { type Fault, tell } from '../lab.ts';
 import { withCast, withoutMarks } from '../picture/cast.ts';
 import { type Control, type Controls, icons, type LabAction } from '../shell/control-bar.ts';

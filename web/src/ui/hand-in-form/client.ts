@@ -1,6 +1,6 @@
 // The core's finder of codes, and its writer of hand-ins.
-import source from 'core:levels';
-import initLevels, { LevelsLab } from 'bindings/levels.js';
+import source from 'core:exercises';
+import initLevels, { LevelsLab } from 'bindings/exercises.js';
 import { compile } from '../../core/core.ts';
 
 /** Every distinct code and coding pass, damaged ones too, so that they can be counted. None is verified. */

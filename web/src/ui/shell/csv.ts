@@ -1,5 +1,5 @@
 // Writes CSV files whose cells a spreadsheet program reads as text, never as formulas.
-import type { Row } from '../../core/types/levels.ts';
+import type { Row } from '../../core/types/exercises.ts';
 import type { LevelsText } from '../text/levels.ts';
 
 export type CodeWords = Pick<LevelsText, 'table' | 'verdict'>;

@@ -1,5 +1,5 @@
 // The words of every lab of levels in English.
-import type { Verdict } from '../../core/types/levels.ts';
+import type { Verdict } from '../../core/types/exercises.ts';
 import { counted } from './counted.ts';
 
 export const words = {

@@ -4,8 +4,8 @@ use super::paths;
 use super::project::Project;
 use crate::command::context::text_of;
 use crate::command::{Context, Error};
+use config::{Analysis, Baseline};
 use report::{printable, write_json};
-use settings::{Analysis, Baseline};
 use std::collections::BTreeMap;
 
 pub(super) fn read(path: &str, project: &Project, context: &Context<'_>) -> Result<Baseline, Error> {

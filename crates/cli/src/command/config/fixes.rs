@@ -5,8 +5,8 @@ use super::{options, patch, paths};
 use crate::command::error::INTERRUPTED;
 use crate::command::{Arguments, Context, Error};
 use crate::host::Stream;
+use config::{Analysis, Applicability, Fix, FixedFile, Severity};
 use report::{Color, Options, printable};
-use settings::{Analysis, Applicability, Fix, FixedFile, Severity};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 

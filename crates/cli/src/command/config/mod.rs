@@ -8,11 +8,11 @@ mod patch;
 mod project;
 
 use super::{Arguments, Context, Error, Status, Subcommand, excludes, paths};
+use config::{Analysis, ErrorKind, Options, Severity, analyze};
 use config_file::ConfigFile;
 use project::Project;
 use report::Format;
 use report::config::{Detail, describe_error, explain, explain_all, write_text};
-use settings::{Analysis, ErrorKind, Options, Severity, analyze};
 
 pub(super) static COMMAND: Subcommand = Subcommand {
     name: "config",
@@ -57,7 +57,7 @@ impl Check<'_> {
         let Check { arguments, context, project, options } = self;
         let inputs = project.inputs();
         let result = if arguments.has("fix") || arguments.has("diff") {
-            settings::apply_fixes(&inputs, options).map(|it| (it.analysis, it.files, it.applied))
+            config::apply_fixes(&inputs, options).map(|it| (it.analysis, it.files, it.applied))
         } else {
             analyze(&inputs, options).map(|it| (it, Vec::new(), Vec::new()))
         };
@@ -102,7 +102,7 @@ impl Check<'_> {
 
     /// For each file that was not checked and can fail the run, how to skip it.
     fn exclude_hints(&self, analysis: &Analysis) -> String {
-        let hint = |error: &settings::Error| {
+        let hint = |error: &config::Error| {
             let key = if error.hides_queue { "unparsed" } else { "unread" };
             let file = self.project.files.get(&error.file);
             let absolute = file
@@ -111,7 +111,7 @@ impl Check<'_> {
             let [path, pattern] = [&error.file, &pattern].map(|it| report::printable(it));
             self.context.message(key, &[("path", &path), ("pattern", &pattern)]) + "\n"
         };
-        let is_listed = |it: &&settings::Error| {
+        let is_listed = |it: &&config::Error| {
             let is_unread = it.is_unread || it.kind == ErrorKind::UnrenderedTemplate;
             it.hides_queue || (is_unread && self.project.discovered.contains(&it.file))
         };
@@ -174,14 +174,14 @@ impl Check<'_> {
         !fatal.is_empty()
     }
 
-    fn print_problems<'a>(&self, problems: impl IntoIterator<Item = &'a settings::Error>) {
+    fn print_problems<'a>(&self, problems: impl IntoIterator<Item = &'a config::Error>) {
         for problem in problems {
             let line = report::config::problem_line(problem, self.context.options.language, str::to_owned);
             self.context.eprint(&(line + "\n"));
         }
     }
 
-    fn error(&self, cause: &settings::Error) -> Error {
+    fn error(&self, cause: &config::Error) -> Error {
         let message = describe_error(cause, self.context.options.language);
         if matches!(cause.kind, ErrorKind::UnknownAnswer | ErrorKind::UnusedAnswer) {
             return Error::new("bad_answer", message).explained_by("refused");

@@ -3,8 +3,8 @@
 use super::config_file::ConfigFile;
 use crate::command::time::duration;
 use crate::command::{Arguments, Error, flag};
+use config::{Options, Rule, Severity};
 use report::Format;
-use settings::{Options, Rule, Severity};
 
 /// The largest edit distance at which a rule is suggested.
 pub(super) const MAX_TYPOS: usize = 3;

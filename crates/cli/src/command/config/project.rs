@@ -7,11 +7,11 @@ use crate::command::directory::{self, DirectoryEntry, display_name};
 use crate::command::excludes::Excludes;
 use crate::command::{Arguments, Context, Error, paths};
 use crate::host::FileKind;
-use report::printable;
-use settings::{
+use config::{
     Input, MAX_FILE_SIZE, MAX_PLAN_SIZE, is_candidate, is_relevant, names_queue_system, referenced_files,
     size_limit,
 };
+use report::printable;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, ErrorKind};
 
@@ -39,7 +39,7 @@ pub(super) struct Project {
     pub(super) working_directory: String,
     pub(super) has_directory: bool,
     /// A warning for each path in a directory that could not be opened, is too large to search, or links to outside it.
-    pub(super) unreadable: Vec<settings::Error>,
+    pub(super) unreadable: Vec<config::Error>,
     /// Absolute paths, so that overlapping arguments check each file once.
     seen: BTreeSet<String>,
     /// The absolute paths of the files that mention no queue, by name.
@@ -137,21 +137,17 @@ impl Project {
                     self.add(Source { name: name.to_owned(), bytes }, absolute.clone())?;
                 }
                 Ok(Entry::Skipped(_)) if links_outside => {
-                    self.unreadable.push(settings::Error::unread_path(
-                        settings::ErrorKind::Link,
-                        name,
-                        is_test,
-                    ));
+                    self.unreadable.push(config::Error::unread_path(config::ErrorKind::Link, name, is_test));
                 }
                 Ok(Entry::Skipped(key)) => {
                     context.notify(key, &[("path", &printable(name)), ("limit", &(MAX_FILE_SIZE / MIB))]);
                 }
                 Err(cause) => {
                     let kind = match cause.kind() {
-                        ErrorKind::FileTooLarge => settings::ErrorKind::TooLarge,
-                        _ => settings::ErrorKind::CannotRead,
+                        ErrorKind::FileTooLarge => config::ErrorKind::TooLarge,
+                        _ => config::ErrorKind::CannotRead,
                     };
-                    self.unreadable.push(settings::Error::unread_path(kind, name, is_test));
+                    self.unreadable.push(config::Error::unread_path(kind, name, is_test));
                 }
             }
             self.seen.insert(absolute);

@@ -3,7 +3,7 @@
 use crate::command::Context;
 use crate::command::context::MIB;
 use crate::host::{FileKind, walk};
-use crontab::HelmChart;
+use cron::HelmChart;
 use std::collections::BTreeMap;
 use std::io::{self, ErrorKind};
 use std::sync::Arc;

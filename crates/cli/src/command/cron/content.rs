@@ -5,8 +5,8 @@ use super::mentions::{DECLARATIONS, code_lines, mentions_schedule};
 use crate::command::Context;
 use crate::command::context::MIB;
 use crate::host::FileKind;
-use crontab::{File, Input, Options, Severity, System, declares_schedule, has_expression};
-use settings::has_template_extension;
+use config::has_template_extension;
+use cron::{File, Input, Options, Severity, System, declares_schedule, has_expression};
 use std::io::{self, ErrorKind};
 
 /// The limit for one file in a directory. It is above the analyzer's own, so that a schedule in a larger file is noticed.
@@ -159,7 +159,7 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, charts: &mut Charts, context
     let is_declared = kind == Kind::Schedule || (kind == Kind::Structured && has(&DECLARATIONS));
     let mut options = Options::default();
     options.project.charts.extend(chart.map(|it| (name.to_owned(), it)));
-    let Ok(analysis) = crontab::analyze(&[Input::new(name, &bytes)], &options, &|_, _, _| None) else {
+    let Ok(analysis) = cron::analyze(&[Input::new(name, &bytes)], &options, &|_, _, _| None) else {
         let is_certain = kind == Kind::Schedule || declares_schedule(&text);
         let may_have_schedule = is_declared || has(&["schedule: ", "Schedule: "]) && has(&[" * *"]);
         return if may_have_schedule { Content::TooLarge { is_certain } } else { unread() };

@@ -7,7 +7,7 @@ use crate::command::context::{MIB, Source};
 use crate::command::directory::{self, DirectoryEntry};
 use crate::command::excludes::{self, Excludes};
 use crate::command::{Arguments, Context, Error, paths};
-use crontab::Project;
+use cron::Project;
 use report::printable;
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! Notices a schedule in a file that no reader takes, so that the file is named as not checked.
 
-use crontab::has_expression;
-use settings::has_template_extension;
+use config::has_template_extension;
+use cron::has_expression;
 
 /// Text that shows that a file defines a schedule, even if the file cannot be parsed.
 pub(super) const DECLARATIONS: [&str; 6] =

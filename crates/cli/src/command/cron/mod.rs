@@ -1,4 +1,4 @@
-//! `dlq-lab cron`: converts the flags for [`crontab::analyze`] and prints its report.
+//! `dlq-lab cron`: converts the flags for [`cron::analyze`] and prints its report.
 
 mod chart;
 mod content;
@@ -9,7 +9,7 @@ mod mentions;
 use super::context::Source;
 use super::{Arguments, Context, Error, Status, Subcommand, flag, time};
 use crate::host::Stream;
-use crontab::{Analysis, Input, JobOptions, Options, Refusal, System};
+use cron::{Analysis, Input, JobOptions, Options, Refusal, System};
 use inputs::Inputs;
 use report::{Catalog, Format, printable};
 
@@ -68,7 +68,7 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
         context.host.zone_offsets(name, from, to).or_else(|| (name == LOCAL_ZONE).then(|| vec![(from, 0)]))
     };
     let analysis =
-        crontab::analyze(&inputs, &options, &zones).map_err(|error| convert(&error, &inputs, context))?;
+        cron::analyze(&inputs, &options, &zones).map_err(|error| convert(&error, &inputs, context))?;
     print(&analysis, arguments.format(), context)?;
     Ok(Status::findings_if(!analysis.outcome().failures.is_empty()))
 }
@@ -112,7 +112,7 @@ fn job_setting(flag: &str, pair: &str) -> Option<JobOptions> {
     Some(job)
 }
 
-fn convert(error: &crontab::Error, inputs: &[Input<'_>], context: &Context<'_>) -> Error {
+fn convert(error: &cron::Error, inputs: &[Input<'_>], context: &Context<'_>) -> Error {
     let sentence = report::cron::error(error, context.options.language);
     let sentence = context.options.redacted(&sentence).into_owned();
     let converted = match error.refusal() {

@@ -8,11 +8,11 @@ use super::send::Comparison;
 use super::step::Step;
 use super::terminal::{Answer, Wording, YES_NO_UNKNOWN, wrap};
 use crate::command::Error;
-use intake::{Input, Options};
 use report::markdown::code;
 use report::printable;
 use report::triage::describe_body;
 use std::collections::BTreeSet;
+use triage::{Input, Options};
 
 /// The result of a canary that is in the DLQ again. Any other result is the user's answer.
 const RETURNED: &str = "returned";
@@ -107,7 +107,7 @@ impl Incident<'_> {
             self.context.read_file(&self.folder.file(&Folder::in_round(canary.round, EXPORT_NAME))).ok();
         let body = export.and_then(|export| {
             let line = export.bytes.split(|it| *it == b'\n').nth(canary.number.checked_sub(1)? as usize)?;
-            let analysis = intake::analyze(&[Input::new("", line)], &Options::default()).ok()?;
+            let analysis = triage::analyze(&[Input::new("", line)], &Options::default()).ok()?;
             describe_body(&analysis.message(0)?.message, &self.context.options, MAX_EXCERPT)
         });
         body.iter().try_for_each(|body| self.print(&format!("  {body}"))).map(|()| body.is_some())

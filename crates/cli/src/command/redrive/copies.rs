@@ -6,10 +6,10 @@ use super::operation::has_conflict;
 use super::terminal::{Answer, Wording, YES_NO_UNKNOWN};
 use super::triage::Triage;
 use crate::command::Error;
-use intake::{EqualPayloads, HOLD_COPIES, Likeness, NOT_COPIES, ONE_PER_PAYLOAD, Reason, Row, Selector};
 use lifecycle::Gate;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use triage::{EqualPayloads, HOLD_COPIES, Likeness, NOT_COPIES, ONE_PER_PAYLOAD, Reason, Row, Selector};
 
 /// The name of the answer about one set. That about several has the name that earlier releases saved.
 const ONE_SET: &str = "one-operation";
@@ -75,7 +75,7 @@ impl Incident<'_> {
         &self,
         different: &[&EqualPayloads],
         triage: &mut Triage<'_>,
-    ) -> Result<(), intake::Error> {
+    ) -> Result<(), triage::Error> {
         let progress = &self.folder.progress;
         let members = || different.iter().flat_map(|set| &set.rows);
         let rows = members().map(|at| &triage.analysis.rows()[*at]);
@@ -96,7 +96,7 @@ impl Incident<'_> {
     }
 
     /// Only an answer makes the term false. Without one, triage's default holds the copies that a later export has.
-    fn state_hold_copies(&self, sends_a_set: bool, triage: &mut Triage<'_>) -> Result<(), intake::Error> {
+    fn state_hold_copies(&self, sends_a_set: bool, triage: &mut Triage<'_>) -> Result<(), triage::Error> {
         let value =
             if self.folder.progress.holds_similar { Some("yes") } else { sends_a_set.then_some("no") };
         triage.state(None, HOLD_COPIES, value)
@@ -155,7 +155,7 @@ fn key(name: &str, sets: &[&EqualPayloads], triage: &Triage<'_>) -> String {
 }
 
 /// The sets that the term `one-per-payload` would hold.
-fn identical_sets(triage: &mut Triage<'_>) -> Result<Vec<EqualPayloads>, intake::Error> {
+fn identical_sets(triage: &mut Triage<'_>) -> Result<Vec<EqualPayloads>, triage::Error> {
     triage.state(None, ONE_PER_PAYLOAD, Some("yes"))?;
     let sets = triage.analysis.held_sets().to_vec();
     triage.state(None, ONE_PER_PAYLOAD, None).map(|()| sets)

@@ -4,8 +4,8 @@ use super::Incident;
 use super::operation::has_conflict;
 use super::triage::Triage;
 use crate::command::Error;
-use intake::{EqualPayloads, FieldRole, Likeness, SetField};
 use jiff::Timestamp;
+use triage::{EqualPayloads, FieldRole, Likeness, SetField};
 
 /// How many characters of a body are shown. An EventBridge event has about 300 before its `detail`.
 const MAX_SHOWN: usize = 1_000;

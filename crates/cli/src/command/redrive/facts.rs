@@ -5,9 +5,9 @@ use super::groups::lacks_operation;
 use super::terminal::{Answer, BACK, Wording};
 use super::triage::{Triage, is_settled};
 use crate::command::Error;
-use intake::{Overview, Question, Reason, Row};
 use lifecycle::Gate;
 use report::Table;
+use triage::{Overview, Question, Reason, Row};
 
 /// Each term with its proposed value. The first two are proposed from the messages.
 const FACTS: [(&str, Option<&str>); 8] = [
@@ -175,7 +175,7 @@ impl Incident<'_> {
     pub(super) fn read_term(
         &self,
         triage: &mut Triage<'_>,
-        selector: Option<&intake::Selector>,
+        selector: Option<&triage::Selector>,
         term: &str,
     ) -> Result<Option<String>, Error> {
         let is_statement = FACTS.contains(&(term, Some("yes")));
@@ -208,7 +208,7 @@ pub(super) fn lacks_creation(row: &Row) -> bool {
 
 /// The first of these that leaves the fewest messages without a time: their own timestamp, a body field that is named like
 /// one, or the time of the move to the DLQ.
-fn propose_creation(triage: &mut Triage<'_>, overview: &Overview) -> Result<Option<String>, intake::Error> {
+fn propose_creation(triage: &mut Triage<'_>, overview: &Overview) -> Result<Option<String>, triage::Error> {
     let names = ["created_at", "createdAt", "created", "timestamp"].map(|name| format!("body.{name}"));
     let fields = names.iter().filter(|path| overview.paths.contains(path)).map(String::as_str);
     let mut best = (usize::MAX, None);

@@ -8,10 +8,10 @@ use super::terminal::{Answer, BACK, REPLAY, Wording};
 use super::triage::{Triage, is_settled};
 use crate::command::Error;
 use canonical::BodyHash;
-use intake::{Cause, Differences, Question, Reason, Row, Selector};
 use lifecycle::Gate;
 use serde_json::json;
 use std::collections::BTreeSet;
+use triage::{Cause, Differences, Question, Reason, Row, Selector};
 
 /// A question for a group: the triage term that it sets, and a test for the messages that need it.
 struct GroupQuestion {

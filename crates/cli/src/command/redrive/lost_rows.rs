@@ -3,8 +3,8 @@
 //! Triage matches rows by the operation ID, so a charged payment would otherwise look like one that the report does not list.
 
 use super::triage::Triage;
-use intake::{Analysis, GroupValue};
 use std::collections::BTreeSet;
+use triage::{Analysis, GroupValue};
 
 /// The messages whose rows in one file are no longer read.
 pub(super) struct LostRows {
@@ -24,7 +24,7 @@ fn outcomes(analysis: &Analysis<'_>) -> Vec<Vec<GroupValue>> {
 pub(super) fn find(
     triage: &mut Triage<'_>,
     replaced: &BTreeSet<String>,
-) -> Result<Vec<LostRows>, intake::Error> {
+) -> Result<Vec<LostRows>, triage::Error> {
     let operation = triage.operation();
     let replaced: Vec<_> = replaced.iter().filter(|it| operation.as_ref() != Some(*it)).collect();
     if replaced.is_empty() {

@@ -3,9 +3,9 @@
 use super::Incident;
 use super::triage::Triage;
 use crate::command::Error;
-use intake::{Analysis, HOLD_COPIES, Likeness, Reason, Row, is_named_as_key};
 use lifecycle::Gate;
 use std::collections::BTreeMap;
+use triage::{Analysis, HOLD_COPIES, Likeness, Reason, Row, is_named_as_key};
 
 /// How many fields are tried. Each takes a pass over the export.
 const MAX_CANDIDATES: usize = 8;
@@ -39,7 +39,7 @@ impl Incident<'_> {
 }
 
 /// Whether different messages have one ID. Those that may be copies get a question instead.
-fn joins_operations(triage: &mut Triage<'_>) -> Result<bool, intake::Error> {
+fn joins_operations(triage: &mut Triage<'_>) -> Result<bool, triage::Error> {
     let has_conflicts = |triage: &Triage<'_>| triage.analysis.rows().iter().any(has_conflict);
     let mut is_joined = has_conflicts(triage);
     if is_joined && !triage.analysis.equal_payloads().is_empty() {

@@ -4,7 +4,7 @@ use super::Incident;
 use super::terminal::Answer;
 use super::triage::Triage;
 use crate::command::Error;
-use intake::{JoinSummary, OUTCOME_COLUMN};
+use triage::{JoinSummary, OUTCOME_COLUMN};
 
 impl Incident<'_> {
     /// Whether the operator has chosen or confirmed a column for every evidence file.

@@ -5,11 +5,11 @@ use super::groups::answer_key;
 use super::terminal::wrap;
 use super::triage::Triage;
 use crate::command::Error;
-use intake::{Differences, Selector};
 use report::Color;
 use report::triage::{describe_body, describe_differences, group_name};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use triage::{Differences, Selector};
 
 /// How many characters of a body are shown unless the operator asks for whole samples.
 pub(super) const MAX_EXCERPT: usize = 300;
@@ -50,7 +50,7 @@ impl Incident<'_> {
     /// Triage's groups, with the operator's splits applied.
     pub(super) fn parts(&self, triage: &Triage<'_>) -> Vec<Part> {
         let (analysis, groups) = (&triage.analysis, triage.analysis.overview().groups);
-        let part = |group: &intake::MessageGroup| Part {
+        let part = |group: &triage::MessageGroup| Part {
             name: group_name(analysis, group, &self.context.options),
             selector: match group.values.iter().find(|it| it.path == "error") {
                 Some(error) => with_condition(group.selector.as_ref(), &error.path, json!(error.value)),

@@ -13,11 +13,11 @@ use super::terminal::{BACK, REPLAY, wrap};
 use super::triage::Triage;
 use crate::command::context::Source;
 use crate::command::{Error, Status};
-use intake::BlockingCopies;
 use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::json;
 use std::collections::BTreeSet;
+use triage::BlockingCopies;
 
 pub(super) const EXPORT_NAME: &str = "export.json";
 pub(super) const TERMS_NAME: &str = "terms.json";

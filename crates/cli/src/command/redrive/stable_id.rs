@@ -5,9 +5,9 @@ use super::folder::published_twice_key;
 use super::terminal::{Answer, BACK, Wording, YES_NO_UNKNOWN};
 use super::triage::Triage;
 use crate::command::Error;
-use intake::{Reason, Row, is_named_as_key};
 use lifecycle::Gate;
 use std::collections::BTreeSet;
+use triage::{Reason, Row, is_named_as_key};
 
 impl Incident<'_> {
     /// Leaves an operation ID that is a key or is stated to be stable, or else none.

@@ -6,13 +6,13 @@ use super::{COMMAND, Incident};
 use crate::command::Error;
 use crate::command::context::Source;
 use crate::command::triage::{diagnostic, read_evidence};
-use intake::{
-    Analysis, Doubt, HOLD_COPIES, Ledger, Options, Overview, Phrasing, Question, Reason, Row, Selector,
-    Standing,
-};
 use lifecycle::Gate;
 use report::triage::sentence;
 use std::collections::{BTreeMap, BTreeSet};
+use triage::{
+    Analysis, Doubt, HOLD_COPIES, Ledger, Options, Overview, Phrasing, Question, Reason, Row, Selector,
+    Standing,
+};
 
 pub(super) struct Triage<'a> {
     pub(super) analysis: Analysis<'a>,
@@ -41,7 +41,7 @@ impl<'a> Triage<'a> {
         options.terms.set(HOLD_COPIES, "no").map_err(invalid)?;
         options.masks_errors =
             !incident.arguments.all("by").flat_map(|it| it.split(',')).any(|it| it == "error");
-        let analysis = intake::analyze(&[export.input()], &options).map_err(invalid)?;
+        let analysis = triage::analyze(&[export.input()], &options).map_err(invalid)?;
         let by = incident.arguments.all("by").map(str::to_owned).collect();
         let mut triage = Triage { analysis, options, lost_rows: Vec::new(), unmatched_file: None, by };
         // Each queue has its own consumer, and so its own fix.
@@ -51,7 +51,7 @@ impl<'a> Triage<'a> {
     }
 
     /// Adds `by` to triage's own grouping. That has an evidence file's columns only once the operation ID matches its rows.
-    pub(super) fn regroup(&mut self) -> Result<(), intake::Error> {
+    pub(super) fn regroup(&mut self) -> Result<(), triage::Error> {
         if self.by.is_empty() {
             return Ok(());
         }
@@ -96,7 +96,7 @@ impl<'a> Triage<'a> {
         selector: Option<&Selector>,
         term: &str,
         value: Option<&str>,
-    ) -> Result<(), intake::Error> {
+    ) -> Result<(), triage::Error> {
         let mut options = self.options.clone();
         match (selector, value) {
             (Some(selector), _) => options.terms.set_for(selector, term, value)?,
@@ -157,7 +157,7 @@ impl Incident<'_> {
     }
 
     /// Triage's error as this command's.
-    pub(super) fn invalid(&self, error: &intake::Error) -> Error {
+    pub(super) fn invalid(&self, error: &triage::Error) -> Error {
         diagnostic(error, [], self.context)
     }
 }

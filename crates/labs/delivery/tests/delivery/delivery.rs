@@ -63,10 +63,10 @@ fn matrix() -> String {
 
 #[test]
 fn the_matrix_matches_its_snapshot() {
-    let pinned = include_str!("../../../../tests/vectors/delivery.txt");
+    let pinned = include_str!("../../../../../tests/vectors/delivery.txt");
     let found = matrix();
     if std::env::var_os("PIN").is_some() {
-        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/vectors/delivery.txt"), &found)
+        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/vectors/delivery.txt"), &found)
             .unwrap();
     }
     assert_eq!(

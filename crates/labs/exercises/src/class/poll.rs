@@ -58,7 +58,7 @@ pub enum PollPage {
 /// One run of a question in a class.
 ///
 /// ```
-/// use levels::class::Poll;
+/// use exercises::class::Poll;
 /// let poll = Poll::open("count2.w..redrive.1.lifecycle.c.new", [0, 1, 2, 3])?;
 /// let view = poll.view();
 /// assert_eq!(view.ask_link, "ask2.w..redrive.1.lifecycle.c.abcd");

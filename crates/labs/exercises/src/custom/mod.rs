@@ -2,7 +2,7 @@
 //! `docs/reference/exercises.md` describes the format.
 //!
 //! ```
-//! use levels::custom::CustomExercise;
+//! use exercises::custom::CustomExercise;
 //! let exercise = CustomExercise::load(br#"{
 //!     "format": 1, "name": "poison", "version": 1, "kind": "play", "allowed": ["receive_cycle"],
 //!     "goal": [{ "ends": "QUARANTINED" }], "hints": 0, "distractors": [], "solution": { "steps": "c" },
@@ -10,7 +10,7 @@
 //!         "hints": [], "wrong": {}, "done": "The DLQ stopped the retries." } }
 //! }"#)?;
 //! assert!(exercise.id().starts_with("custom-poison-"));
-//! # Ok::<(), levels::custom::ExerciseError>(())
+//! # Ok::<(), exercises::custom::ExerciseError>(())
 //! ```
 
 mod deserializer;

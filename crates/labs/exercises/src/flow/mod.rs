@@ -1,7 +1,7 @@
 //! Queue and log exercises: fix a scenario with settings and interventions. The fix is graded on runs with several seeds.
 //!
 //! ```
-//! let level: levels::flow::Level = serde_json::from_str(r#"{
+//! let level: exercises::flow::Level = serde_json::from_str(r#"{
 //!     "version": 1, "kind": "run", "scene": "replay", "seeds": [1, 2], "settings": [["idempotent", 1]],
 //!     "goal": [{ "at_most": ["doubled", 0] }], "par": 0, "hints": 0, "distractors": [],
 //!     "solution": {}

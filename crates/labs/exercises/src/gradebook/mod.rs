@@ -4,11 +4,11 @@
 //! set that it names, and [`Gradebook::grade`] turns the verdicts into a [`Table`].
 //!
 //! ```
-//! use levels::gradebook::{Catalog, Gradebook, Options};
+//! use exercises::gradebook::{Catalog, Gradebook, Options};
 //! let chat = "10:32\tMalee\tHere it is dlq1.first-contact.1.c..tnD23tc!";
 //! let mut book = Gradebook::read(chat.as_bytes(), &Options::default()).unwrap();
 //! assert_eq!(book.codes(), ["dlq1.first-contact.1.c..tnD23tc"]);
-//! book.record("dlq1.first-contact.1.c..tnD23tc", levels::Verdict::Right, Some(1));
+//! book.record("dlq1.first-contact.1.c..tnD23tc", exercises::Verdict::Right, Some(1));
 //! let mut catalog = Catalog::default();
 //! catalog.add_set("levels", &["first-contact"], false);
 //! let table = book.grade(&catalog);

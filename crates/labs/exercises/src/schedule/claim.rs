@@ -19,7 +19,7 @@ pub(super) const READY_MADE: [&str; 6] = [
 /// A timer claim strategy assembled from four choices. It cannot be written as a link, so this type builds its screens.
 ///
 /// ```
-/// use levels::schedule::ClaimDesign;
+/// use exercises::schedule::ClaimDesign;
 /// let fails = |text| ClaimDesign::read(text).unwrap().counterexample().is_some();
 /// assert!(fails("expired~work-first~plain~capped"));
 /// assert!(!fails("expired~work-first~unique~capped"));

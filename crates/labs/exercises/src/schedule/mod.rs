@@ -1,7 +1,7 @@
 //! Timer, clock and workflow exercises: step a run to a given outcome, or choose a variant in which no run fails.
 //!
 //! ```
-//! let level: levels::schedule::Level = serde_json::from_str(r#"{
+//! let level: exercises::schedule::Level = serde_json::from_str(r#"{
 //!     "version": 1, "lab": "timers", "kind": "run", "variants": ["claimed-without-lease"],
 //!     "goal": [{ "ends": "silent" }], "par": 3, "hints": 0, "distractors": [],
 //!     "solution": { "steps": "p0~s0~x0", "said": "claimed-without-lease" }

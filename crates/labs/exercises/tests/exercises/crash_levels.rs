@@ -5,8 +5,8 @@ use crate::level_files::{
     assert_wrong_answers_are_explained, submission,
 };
 use delivery::{Action, Delivery, Link, State, strategies};
-use levels::crash::{Goal, Kind, Level};
-use levels::{Code, Verdict, roster};
+use exercises::crash::{Goal, Kind, Level};
+use exercises::{Code, Verdict, roster};
 use machine::Machine as _;
 
 fn all() -> Vec<(String, Level)> {
@@ -124,11 +124,11 @@ fn disallowed_and_invalid_submissions_are_rejected() {
         [("s2~r0", "at-least-once"), ("s2~x~s2", "at-most-once"), ("", "at-least-once_fa_"), ("", "gone")]
     {
         let grade = level.grade(&submission(steps, said));
-        assert_eq!(grade.outside, Some(levels::crash::Outside::NotAllowed), "{steps} {said}");
+        assert_eq!(grade.outside, Some(exercises::crash::Outside::NotAllowed), "{steps} {said}");
     }
     for steps in ["x", "s9", "~", "s.1"] {
         let grade = level.grade(&submission(steps, "at-least-once"));
-        assert_eq!(grade.outside, Some(levels::crash::Outside::NotReplayed), "{steps}");
+        assert_eq!(grade.outside, Some(exercises::crash::Outside::NotReplayed), "{steps}");
     }
 }
 

@@ -1,8 +1,8 @@
 //! Custom exercises: which are rejected and at which field, and which completion codes they accept.
 
 use crate::level_files::{all, submission, web};
-use levels::custom::{CustomExercise, MAX_BYTES};
-use levels::{Code, Graded, Level, Verdict, roster};
+use exercises::custom::{CustomExercise, MAX_BYTES};
+use exercises::{Code, Graded, Level, Verdict, roster};
 use serde_json::{Value, json};
 
 const EMAIL: &str = include_str!("../email-redrive.json");
@@ -172,7 +172,7 @@ fn an_exercise_that_the_page_cannot_solve_is_refused() {
 /// The field and the code of the load error. Also asserts that the page has a message for the code.
 fn refusal(source: &[u8]) -> String {
     let error = CustomExercise::load(source).map(|exercise| exercise.id().to_owned()).unwrap_err();
-    let words = include_str!("../../../../web/src/exercises/dlq/custom/words.en.ts");
+    let words = include_str!("../../../../../web/src/exercises/dlq/custom/words.en.ts");
     assert!(words.contains(&format!("    {}: (", error.code())), "{error}");
     format!("{} {}", error.field(), error.code())
 }

@@ -1,8 +1,8 @@
 //! The completion codes of the incident drills.
 
+use exercises::drills::{self, verify};
+use exercises::{Code, Submission, Verdict};
 use incident::{DRILLS, DrillId, Run, Strategy, VERSION_1_DRILLS, Variant};
-use levels::drills::{self, verify};
-use levels::{Code, Submission, Verdict};
 
 const PAYMENTS: u32 = 7;
 

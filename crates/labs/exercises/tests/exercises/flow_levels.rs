@@ -4,8 +4,8 @@ use crate::level_files::{
     self, ExpectedText, assert_solutions_pass_at_par, assert_text_is_complete,
     assert_wrong_answers_are_explained, submission,
 };
-use levels::flow::{Goal, Kind, Level, Outside};
-use levels::{Code, Submission, Verdict};
+use exercises::flow::{Goal, Kind, Level, Outside};
+use exercises::{Code, Submission, Verdict};
 
 fn all() -> Vec<(String, Level)> {
     level_files::all("flow")

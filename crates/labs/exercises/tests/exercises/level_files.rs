@@ -4,7 +4,7 @@
     reason = "the levels are read from disk, so that a new file is tested too"
 )]
 
-use levels::{Code, Distractor, Exercise, Submission, Verdict};
+use exercises::{Code, Distractor, Exercise, Submission, Verdict};
 use serde::de::DeserializeOwned;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

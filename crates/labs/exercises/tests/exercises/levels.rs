@@ -5,7 +5,7 @@ use crate::level_files::{
     self, ExpectedText, assert_solutions_pass_at_par, assert_text_is_complete,
     assert_wrong_answers_are_explained, submission,
 };
-use levels::{
+use exercises::{
     Code, CodeFault, Control, Goal, Kind, Level, NoteForm, RubricName, Submission, Taken, Verdict,
     answer_code, roster,
 };
@@ -266,10 +266,14 @@ fn a_submission_is_read_from_a_link_up_to_its_position() {
 fn disallowed_and_invalid_submissions_are_rejected() {
     let level = level("first-contact");
     let grade = level.grade(&steps("s1-2~c"), None);
-    assert_eq!(grade.outside, Some(levels::Outside::NotAllowed(Control::Supported)));
+    assert_eq!(grade.outside, Some(exercises::Outside::NotAllowed(Control::Supported)));
     // Steps that cannot be replayed from the start are rejected.
     for broken in ["c~c", "zz", "c.1", "<script>"] {
-        assert_eq!(level.grade(&steps(broken), None).outside, Some(levels::Outside::NotReplayed), "{broken}");
+        assert_eq!(
+            level.grade(&steps(broken), None).outside,
+            Some(exercises::Outside::NotReplayed),
+            "{broken}"
+        );
     }
 }
 
@@ -288,7 +292,7 @@ fn a_hold_is_read_from_the_link_and_needs_a_message_in_the_dlq() {
     for broken in ["u~d~hold", "d~u~hold", "hold~u", "u~hold~hold"] {
         assert_eq!(
             exercise.grade(&steps(broken), None).outside,
-            Some(levels::Outside::NotReplayed),
+            Some(exercises::Outside::NotReplayed),
             "{broken}"
         );
     }
@@ -471,8 +475,8 @@ fn the_roster_reports_a_verdict_for_every_non_empty_line() {
             (8, "<b>x</b>", Verdict::Altered, None),
         ]
     );
-    let many = "x\n".repeat(levels::MAX_ROWS + 10);
-    assert_eq!(roster(&many, &find).len(), levels::MAX_ROWS);
+    let many = "x\n".repeat(exercises::MAX_ROWS + 10);
+    assert_eq!(roster(&many, &find).len(), exercises::MAX_ROWS);
 }
 
 #[test]

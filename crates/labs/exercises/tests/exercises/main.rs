@@ -1,4 +1,4 @@
-//! The tests of `levels` as one program, which links faster than one per file.
+//! The tests of `exercises` as one program, which links faster than one per file.
 #![recursion_limit = "256"]
 
 mod level_files;

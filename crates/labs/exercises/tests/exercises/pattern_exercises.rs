@@ -4,7 +4,7 @@ use crate::level_files::{
     ExpectedText, all, assert_solutions_pass_at_par, assert_text_is_complete,
     assert_wrong_answers_are_explained, submission,
 };
-use levels::patterns::PatternExercise;
+use exercises::patterns::PatternExercise;
 use patterns::Design;
 
 fn exercises() -> Vec<(String, PatternExercise)> {

@@ -1,6 +1,6 @@
 //! The class poll: its links, its answer codes, and counting Thai and English chats.
 
-use levels::class::{MAX_LINES, Poll, PollPage, PollResult};
+use exercises::class::{MAX_LINES, Poll, PollPage, PollResult};
 use machine::LinkFault;
 use std::collections::BTreeSet;
 

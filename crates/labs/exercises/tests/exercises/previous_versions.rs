@@ -1,7 +1,7 @@
 //! Tests that a completion code is graded by the goals of its own version. `levels.rs` tests this for the hold exercises.
 
 use crate::level_files::{all, submission};
-use levels::{Code, Graded, Verdict, crash, walls};
+use exercises::{Code, Graded, Verdict, crash, walls};
 use serde::de::DeserializeOwned;
 
 /// A submission's steps and answer, and whether it solves version 1 and version 2.
@@ -26,7 +26,7 @@ const BOTH: [bool; 2] = [true, true];
 
 #[test]
 fn version_1_codes_still_count_and_do_not_solve_version_2() {
-    let lifecycle = assert_verdicts::<levels::Level>;
+    let lifecycle = assert_verdicts::<exercises::Level>;
     lifecycle(
         "",
         "schema-three",

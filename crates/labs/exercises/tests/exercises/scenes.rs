@@ -1,8 +1,8 @@
 //! Tests the runs of the lesson's two scenes, and that only their right answers pass the exercises.
 
 use crate::level_files::{self, submission};
-use levels::Level;
-use levels::scenes::{ExpiryCheck, LateOutcome, late_redrive, review_note};
+use exercises::Level;
+use exercises::scenes::{ExpiryCheck, LateOutcome, late_redrive, review_note};
 use lifecycle::HoldReason;
 
 const CHECKS: [ExpiryCheck; 3] =

@@ -4,8 +4,8 @@ use crate::level_files::{
     self, ExpectedText, assert_solutions_pass_at_par, assert_text_is_complete,
     assert_wrong_answers_are_explained, submission,
 };
-use levels::schedule::{ClaimDesign, Goal, Kind, Level, Outside};
-use levels::{Code, Verdict};
+use exercises::schedule::{ClaimDesign, Goal, Kind, Level, Outside};
+use exercises::{Code, Verdict};
 
 const CLAIM: &str = "a-claim-that-holds";
 const FINALE: &str = "what-must-be-written";
@@ -136,14 +136,14 @@ fn codes_of_version_1_are_graded_by_its_rules() {
 
 #[test]
 fn every_scheduler_claim_names_existing_tests() {
-    let (_, table) = include_str!("../../../../tests/CLAIMS.md").split_once("## Schedulers").unwrap();
+    let (_, table) = include_str!("../../../../../tests/CLAIMS.md").split_once("## Schedulers").unwrap();
     let tests = [
         include_str!("../../../schedule/tests/schedule/periodic.rs"),
         include_str!("../../../schedule/tests/schedule/timers.rs"),
         include_str!("../../../schedule/tests/schedule/clocks.rs"),
         include_str!("../../../schedule/tests/schedule/workflow.rs"),
-        include_str!("../../../crontab/tests/crontab/crontab_week.rs"),
-        include_str!("../../../crontab/tests/crontab/crontab_spread.rs"),
+        include_str!("../../../../tools/cron/tests/cron/crontab_week.rs"),
+        include_str!("../../../../tools/cron/tests/cron/crontab_spread.rs"),
     ];
     let rows: Vec<&str> = table.lines().filter(|line| line.ends_with("` |")).collect();
     assert!(rows.len() >= 14, "{}", rows.len());

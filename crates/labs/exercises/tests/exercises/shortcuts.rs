@@ -8,8 +8,8 @@
 )]
 
 use crate::level_files::{all, submission, web};
-use levels::patterns::PatternExercise;
-use levels::{Exercise, Submission, crash, flow, schedule, walls};
+use exercises::patterns::PatternExercise;
+use exercises::{Exercise, Submission, crash, flow, schedule, walls};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
@@ -86,8 +86,8 @@ impl Audit {
     }
 }
 
-fn untouched_lifecycle(exercise: &levels::Level) -> Submission {
-    let rules = exercise.start.rules.as_deref().filter(|_| exercise.kind == levels::Kind::Rules);
+fn untouched_lifecycle(exercise: &exercises::Level) -> Submission {
+    let rules = exercise.start.rules.as_deref().filter(|_| exercise.kind == exercises::Kind::Rules);
     submission("", rules.unwrap_or_default())
 }
 

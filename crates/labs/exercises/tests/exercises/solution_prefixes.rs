@@ -1,7 +1,7 @@
 //! In five exercise sets, no prefix of a correct solution is reported as a mistake.
 
 use crate::level_files::{GUIDANCE, all, submission};
-use levels::{Exercise, Submission, crash, walls};
+use exercises::{Exercise, Submission, crash, walls};
 use machine::{Link, Linked};
 use schedule::{clocks::Clocks, timers::Timers, workflow::Workflow};
 
@@ -65,7 +65,7 @@ fn assert_never_wrong<Level: Exercise>(
 }
 
 /// A submission for each way to leave off a subset of the gates that are off at the start.
-fn rule_subsets(level: &levels::Level) -> Vec<Submission> {
+fn rule_subsets(level: &exercises::Level) -> Vec<Submission> {
     let mut choices = vec![String::new()];
     for part in parts(level.start.rules.as_deref().unwrap()) {
         let (letter, gates) = part.split_at(1);
@@ -84,8 +84,8 @@ fn rule_subsets(level: &levels::Level) -> Vec<Submission> {
 
 #[test]
 fn lifecycle_exercises_in_every_order_that_solves_them() {
-    assert_never_wrong(&all(""), |level: &levels::Level| {
-        if level.kind == levels::Kind::Rules {
+    assert_never_wrong(&all(""), |level: &exercises::Level| {
+        if level.kind == exercises::Kind::Rules {
             return rule_subsets(level);
         }
         let Submission { steps, said } = &level.solution;
@@ -110,12 +110,12 @@ fn crash_exercises() {
 
 #[test]
 fn flow_exercises_with_settings_changed_in_any_order() {
-    assert_never_wrong(&all("flow"), |level: &levels::flow::Level| {
+    assert_never_wrong(&all("flow"), |level: &exercises::flow::Level| {
         let Submission { steps, said } = &level.solution;
         let answers: Vec<String> = match level.kind {
-            levels::flow::Kind::Run => subsets(&parts(said)).map(|settings| settings.join("~")).collect(),
+            exercises::flow::Kind::Run => subsets(&parts(said)).map(|settings| settings.join("~")).collect(),
             // An unanswered job is `n`: neither of its checkboxes is selected.
-            levels::flow::Kind::Choose => {
+            exercises::flow::Kind::Choose => {
                 (0..=said.len()).map(|at| format!("{:n<1$}", &said[..at], said.len())).collect()
             }
         };
@@ -125,10 +125,10 @@ fn flow_exercises_with_settings_changed_in_any_order() {
 
 #[test]
 fn schedule_exercises() {
-    assert_never_wrong(&all("schedule"), |level: &levels::schedule::Level| match level.lab {
-        levels::schedule::Lab::Timers => run_prefixes::<Timers>(&level.solution),
-        levels::schedule::Lab::Clocks => run_prefixes::<Clocks>(&level.solution),
-        levels::schedule::Lab::Workflow => run_prefixes::<Workflow>(&level.solution),
+    assert_never_wrong(&all("schedule"), |level: &exercises::schedule::Level| match level.lab {
+        exercises::schedule::Lab::Timers => run_prefixes::<Timers>(&level.solution),
+        exercises::schedule::Lab::Clocks => run_prefixes::<Clocks>(&level.solution),
+        exercises::schedule::Lab::Workflow => run_prefixes::<Workflow>(&level.solution),
     });
 }
 

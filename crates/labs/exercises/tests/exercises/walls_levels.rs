@@ -4,7 +4,7 @@ use crate::level_files::{
     self, ExpectedText, assert_solutions_pass_at_par, assert_text_is_complete,
     assert_wrong_answers_are_explained, submission,
 };
-use levels::walls::{Level, Outside};
+use exercises::walls::{Level, Outside};
 
 fn all() -> Vec<(String, Level)> {
     level_files::all("walls")

@@ -112,10 +112,10 @@ fn pinned() -> String {
 fn runs_match_their_pinned_digests() {
     let found = pinned();
     if std::env::var_os("PIN").is_some() {
-        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/vectors/runs.json"), &found)
+        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/vectors/runs.json"), &found)
             .unwrap();
     }
-    let pinned = include_str!("../../../../tests/vectors/runs.json");
+    let pinned = include_str!("../../../../../tests/vectors/runs.json");
     assert!(
         found == pinned,
         "with PIN=1 the new runs are written; read each changed line before it is accepted"

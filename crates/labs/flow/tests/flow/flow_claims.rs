@@ -503,7 +503,7 @@ fn a_message_is_redriven_only_once() {
 
 #[test]
 fn the_table_names_every_claim_scene_and_test() {
-    let (table, _) = include_str!("../../../../tests/CLAIMS.md").split_once("## Schedulers").unwrap();
+    let (table, _) = include_str!("../../../../../tests/CLAIMS.md").split_once("## Schedulers").unwrap();
     let rows: Vec<&str> = table.lines().filter(|line| line.starts_with("| ") && line.contains('`')).collect();
     let code = include_str!("flow_claims.rs");
     let tests: Vec<&str> = code

@@ -305,7 +305,7 @@ fn a_full_history_rejects_new_entries() {
 
 #[test]
 fn every_preset_situation_is_one_move_from_its_stated_outcome() {
-    let file = include_str!("../../../../web/src/labs/lifecycle/situations.json");
+    let file = include_str!("../../../../../web/src/labs/lifecycle/situations.json");
     let situations: Vec<serde_json::Value> = serde_json::from_str(file).unwrap();
     let mut codes = std::collections::BTreeSet::new();
     for situation in &situations {

@@ -239,11 +239,11 @@ fn every_scene_link_matches_its_pinned_digest() {
     if std::env::var_os("PIN").is_some() {
         let lines: Vec<_> =
             found.iter().map(|pin| format!("  {}", serde_json::to_string(pin).unwrap())).collect();
-        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/vectors/periodic.json");
+        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/vectors/periodic.json");
         std::fs::write(file, format!("[\n{}\n]\n", lines.join(",\n"))).unwrap();
     }
     let pinned: Vec<Pin> =
-        serde_json::from_str(include_str!("../../../../tests/vectors/periodic.json")).unwrap();
+        serde_json::from_str(include_str!("../../../../../tests/vectors/periodic.json")).unwrap();
     assert_eq!(found, pinned, "with PIN=1 the new ones are written");
 }
 

@@ -32,7 +32,7 @@ fn submitted_handlers_get_their_verdicts() {
         ("inbox.message-id", "Duplicated [DuplicateMessage]"),
         ("lock-order.account-pair", "Lost []"),
     ] {
-        let path = format!("{}/../../tests/code/handlers/{name}.js", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/../../../tests/code/handlers/{name}.js", env!("CARGO_MANIFEST_DIR"));
         let world = exercise(name.split_once('.').unwrap().0).unwrap().world;
         let found = summary(&node.check(world, &std::fs::read_to_string(path).unwrap()));
         assert!(found.iter().any(|run| run.starts_with(expected)), "{name}: {found:?}");

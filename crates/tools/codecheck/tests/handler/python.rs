@@ -9,7 +9,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 const CRATE: &str = env!("CARGO_MANIFEST_DIR");
-const INPUTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/code/handlers");
+const INPUTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/code/handlers");
 const PAY: &str = "api.payments.refund(body, key=id)\napi.broker.ack()";
 
 /// The Python driver speaks the protocol of the Node.js one.

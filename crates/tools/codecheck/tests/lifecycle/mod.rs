@@ -10,7 +10,7 @@ use lifecycle::{Lifecycle, Session};
 use std::io::{Read, Write};
 use std::process::{Command, Stdio};
 
-const SOLUTION: &str = include_str!("../../../../tests/code/lifecycle.js");
+const SOLUTION: &str = include_str!("../../../../../tests/code/lifecycle.js");
 
 /// Checks `source` in Node.js until the check ends or its report is `enough`.
 fn check_until(source: &str, enough: impl Fn(&Report) -> bool) -> Report {

@@ -1,13 +1,13 @@
 //! The rules' examples, their severities, and findings that share a cause.
 
 use super::{check, inputs, only};
-use settings::{Analysis, Baseline, Example, Options, Rule, Severity, analyze};
+use config::{Analysis, Baseline, Example, Options, Rule, Severity, analyze};
 
-const ONE_CAUSE: &str = include_str!("../../../../tests/settings/cases/one-cause/main.tf");
-const HEADROOM: &str = include_str!("../../../../tests/settings/cases/headroom/main.tf");
+const ONE_CAUSE: &str = include_str!("../../../../../tests/config/cases/one-cause/main.tf");
+const HEADROOM: &str = include_str!("../../../../../tests/config/cases/headroom/main.tf");
 
 /// A baseline from a release that reported `no_letters` and `wrong_letterbox` as separate findings for `ONE_CAUSE`.
-const OLD_BASELINE: &str = include_str!("../../../../tests/settings/cases/one-cause/baseline.json");
+const OLD_BASELINE: &str = include_str!("../../../../../tests/config/cases/one-cause/baseline.json");
 
 const FIFO: &str = "resource \"aws_sqs_queue\" \"a\" {\n  fifo_queue = true\n}\n";
 

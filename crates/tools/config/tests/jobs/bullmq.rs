@@ -1,12 +1,12 @@
 //! BullMQ: code that is easily misread, and changes to a file that must not change the result.
 
 use super::{check, expect};
-use settings::{ErrorKind, Input, Options, analyze};
+use config::{ErrorKind, Input, Options, analyze};
 
-/// Files of a directory in `tests/settings/cases`.
+/// Files of a directory in `tests/config/cases`.
 macro_rules! files {
     ($case:literal: $($name:literal),+) => {
-        [$(($name, include_str!(concat!("../../../../tests/settings/cases/", $case, "/", $name)))),+]
+        [$(($name, include_str!(concat!("../../../../../tests/config/cases/", $case, "/", $name)))),+]
     };
 }
 

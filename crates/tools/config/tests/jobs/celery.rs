@@ -1,13 +1,13 @@
 //! Celery: the result depends on what the code means, not on how it is written.
 
 use super::{check, expect};
-use settings::{QueueStatus, SettingId};
+use config::{QueueStatus, SettingId};
 use std::collections::BTreeMap;
 use std::process::Command;
 
 macro_rules! project {
     ($case:literal, $($name:literal),+) => {
-        [$(($name, include_str!(concat!("../../../../tests/settings/cases/", $case, "/", $name)))),+]
+        [$(($name, include_str!(concat!("../../../../../tests/config/cases/", $case, "/", $name)))),+]
     };
 }
 

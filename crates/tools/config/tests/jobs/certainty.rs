@@ -1,11 +1,11 @@
 //! A setting is known only if it certainly applies. Otherwise the queue is undecidable, and an answer settles it.
 
 use super::{check, expect};
-use settings::{Input, Options, QueueStatus, analyze};
+use config::{Input, Options, QueueStatus, analyze};
 
 macro_rules! case {
     ($case:literal, $($name:literal),+) => {
-        [$(($name, include_str!(concat!("../../../../tests/settings/certainty/", $case, "/", $name)))),+]
+        [$(($name, include_str!(concat!("../../../../../tests/config/certainty/", $case, "/", $name)))),+]
     };
 }
 

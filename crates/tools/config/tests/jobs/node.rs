@@ -2,7 +2,7 @@
 
 use super::bullmq::Random;
 use super::check;
-use settings::SettingId;
+use config::SettingId;
 use std::io::Write;
 use std::process::{Command, Stdio};
 

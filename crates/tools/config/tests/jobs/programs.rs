@@ -3,7 +3,7 @@
 
 use super::bullmq::Random;
 use super::check;
-use settings::{QueueStatus, Severity};
+use config::{QueueStatus, Severity};
 use std::io::Write;
 use std::process::{Command, Stdio};
 

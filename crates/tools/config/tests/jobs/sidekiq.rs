@@ -1,13 +1,13 @@
 //! Sidekiq: which queues are served, and that only the meaning of Ruby code affects the result.
 
-use settings::{Analysis, Input, Options, QueueStatus, Severity, analyze, is_relevant};
+use config::{Analysis, Input, Options, QueueStatus, Severity, analyze, is_relevant};
 
 const CONFIG: &str = "config/sidekiq.yml";
 const DEFAULT_ONLY: (&str, &str) =
-    (CONFIG, include_str!("../../../../tests/settings/cases/sidekiq-unserved/config/sidekiq.yml"));
+    (CONFIG, include_str!("../../../../../tests/config/cases/sidekiq-unserved/config/sidekiq.yml"));
 const BILLING: (&str, &str) = (
     "app/jobs/invoice_job.rb",
-    include_str!("../../../../tests/settings/cases/sidekiq-unserved/app/jobs/invoice_job.rb"),
+    include_str!("../../../../../tests/config/cases/sidekiq-unserved/app/jobs/invoice_job.rb"),
 );
 
 const WARNING: Option<Severity> = Some(Severity::Warning);
@@ -166,7 +166,7 @@ const NOISE: [&str; 14] = [
 fn summary(program: &str) -> Vec<String> {
     let analysis = check(&[DEFAULT_ONLY, ("app/jobs.rb", program)]);
     assert!(analysis.errors.is_empty(), "{:?} in\n{program}", analysis.errors);
-    let describe = |queue: &settings::QueueReport| {
+    let describe = |queue: &config::QueueReport| {
         let findings: Vec<_> = queue.diagnostics.iter().map(|it| (it.rule.id, it.severity)).collect();
         let missing =
             if let QueueStatus::Undecidable { missing } = &queue.status { &missing[..] } else { &[] };

@@ -1,7 +1,7 @@
 //! JavaScript's and TypeScript's scopes, mutation and modules.
 
 use super::{check, setting};
-use settings::SettingId;
+use config::SettingId;
 
 /// The attempts of a queue whose default options are `o`. The code may place the queue with `QUEUE`.
 pub(super) fn attempts(code: &str, others: &[(&str, &str)]) -> Option<i64> {

@@ -2,7 +2,7 @@
 
 use super::check;
 use super::javascript::attempts;
-use settings::ErrorKind;
+use config::ErrorKind;
 
 fn repeated(count: usize, line: impl Fn(usize) -> String) -> String {
     (1..=count).map(line).collect()

@@ -5,7 +5,7 @@ mod limits;
 mod python;
 mod ruby;
 
-use settings::{Analysis, Input, Options, SettingId, analyze, is_relevant, referenced_files};
+use config::{Analysis, Input, Options, SettingId, analyze, is_relevant, referenced_files};
 
 /// Checks files as the CLI checks a directory: the relevant ones, and those that they refer to.
 fn check(files: &[(&str, &str)]) -> Analysis {

@@ -1,7 +1,7 @@
 //! Python's scopes, mutation and packages.
 
 use super::setting;
-use settings::SettingId;
+use config::SettingId;
 
 /// The visibility timeout `T`, in seconds.
 fn timeout(code: &str, others: &[(&str, &str)]) -> Option<i64> {

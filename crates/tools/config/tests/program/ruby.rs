@@ -1,7 +1,7 @@
 //! Ruby's constants, which other files define without an import.
 
 use super::setting;
-use settings::SettingId;
+use config::SettingId;
 
 #[test]
 fn constants_are_found_in_their_namespace() {

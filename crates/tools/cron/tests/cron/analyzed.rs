@@ -1,6 +1,6 @@
-//! Runs `crontab::analyze` on one file, and picks the parts of its result that the tests compare.
+//! Runs `cron::analyze` on one file, and picks the parts of its result that the tests compare.
 
-use crontab::{Analysis, Diagnostic, Error, Input, JobOptions, Options};
+use cron::{Analysis, Diagnostic, Error, Input, JobOptions, Options};
 use jiff::Timestamp;
 use jiff::tz::TimeZoneDatabase;
 
@@ -30,7 +30,7 @@ fn offsets(name: &str, from: i64, to: i64) -> Option<Vec<(i64, i32)>> {
 }
 
 pub(crate) fn try_analyze(text: impl AsRef<[u8]>, options: &Options) -> Result<Analysis, Error> {
-    crontab::analyze(&[Input::new("", text.as_ref())], options, &offsets)
+    cron::analyze(&[Input::new("", text.as_ref())], options, &offsets)
 }
 
 pub(crate) fn analyze_with(text: impl AsRef<[u8]>, options: &Options) -> Analysis {

@@ -1,7 +1,7 @@
 //! A test oracle for start times: simulates cron's main loop minute by minute, with schedules parsed by `cronexpr`.
 
+use cron::Zone;
 use cronexpr::MakeTimestamp;
-use crontab::Zone;
 use jiff::Timestamp;
 use jiff::civil::{Date, date};
 use jiff::tz::{TimeZone, TimeZoneDatabase};

@@ -3,7 +3,7 @@
 use crate::analyzed::{
     MONDAY, analyze, analyze_with, analyze_with_user, diagnostics, invalid_fields, options,
 };
-use crontab::{Analysis, Clocks, Crontab, Demand, Extent, Refusal, System, Terms, Zone};
+use cron::{Analysis, Clocks, Crontab, Demand, Extent, Refusal, System, Terms, Zone};
 use proptest::prelude::*;
 use serde::Deserialize;
 
@@ -21,11 +21,11 @@ struct FaultRow {
 }
 
 fn table() -> Table {
-    serde_json::from_str(include_str!("../../../../tests/vectors/crontab.json")).unwrap()
+    serde_json::from_str(include_str!("../../../../../tests/vectors/crontab.json")).unwrap()
 }
 
 /// Analyzes text as a crontab, unless it is recognized as another scheduler's file.
-fn analyze_as_crontab(text: &[u8], mut options: crontab::Options) -> Analysis {
+fn analyze_as_crontab(text: &[u8], mut options: cron::Options) -> Analysis {
     let analysis = analyze_with(text, &options);
     if analysis.files[0].system != System::Unknown {
         return analysis;

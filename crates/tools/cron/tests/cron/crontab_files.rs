@@ -1,13 +1,13 @@
-//! Tests on realistic files in `tests/crontabs`. Most cover a mistake that would silently lose or mistime a job.
+//! Tests on realistic files in `tests/cron/crontabs`. Most cover a mistake that would silently lose or mistime a job.
 #![expect(clippy::disallowed_methods, reason = "the files are read from disk")]
 
 use crate::analyzed::{
     MONDAY, analyze, analyze_with, analyze_with_user, diagnostics, invalid_fields, job, options, try_analyze,
 };
-use crontab::{Analysis, Extent, MendCode, Options, Proposal, Severity, System};
+use cron::{Analysis, Extent, MendCode, Options, Proposal, Severity, System};
 
 fn file(name: &str) -> Vec<u8> {
-    std::fs::read(format!("{}/../../tests/crontabs/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+    std::fs::read(format!("{}/../../../tests/cron/crontabs/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
 fn read(name: &str) -> Analysis {

@@ -1,7 +1,7 @@
 //! Tests of manual moves: where a job ends up, which obstacle is reported, and how the crontab is rewritten.
 
 use crate::analyzed::{analyze_with, job, options};
-use crontab::{Held, Obstacle, Options, Proposal};
+use cron::{Held, Obstacle, Options, Proposal};
 
 /// Previews moving the job on `line` by `by` minutes. `minutes` has each job's duration.
 fn held(text: &str, minutes: &[u32], line: u32, by: i32) -> Held {
@@ -130,7 +130,7 @@ fn a_file_in_columns_stays_in_columns() {
 
 #[test]
 fn applying_a_spread_manually_gives_the_same_crontab() {
-    let text = include_str!("../../../../tests/crontabs/33-pollers-and-nightly.cron");
+    let text = include_str!("../../../../../tests/cron/crontabs/33-pollers-and-nightly.cron");
     let mut options = options();
     (options.max_load, options.max_shift, options.spread) = (Some(7), Some(90), true);
     let Proposal { spread, files, .. } = analyze_with(text, &options).proposal.unwrap();

@@ -3,7 +3,7 @@
 use crate::analyzed::{
     MONDAY, analyze, analyze_with, diagnostics, invalid_fields, job, options, try_analyze,
 };
-use crontab::{Clocks, Crontab, Demand, Reason, Spread, Terms};
+use cron::{Clocks, Crontab, Demand, Reason, Spread, Terms};
 use proptest::prelude::*;
 
 fn spread(text: &str, demands: &[Demand], bound: u32, max_shift: u32) -> Spread {
@@ -165,7 +165,7 @@ proptest! {
         let crontab = Crontab::read(text.as_bytes(), false).unwrap();
         // Berlin's clock goes from one hour ahead to two at 01:00 UTC on 2026-03-29, and back on 2026-10-25.
         let offsets = vec![(0, 3_600), (1_774_746_000, 7_200), (1_792_890_000, 3_600)];
-        let clocks = Clocks { home: crontab::Zone { offsets }, ..Clocks::default() };
+        let clocks = Clocks { home: cron::Zone { offsets }, ..Clocks::default() };
         let first_day = if is_spring { 20_535 } else { 20_745 };
         let week = crontab.week(first_day, &clocks, &[]).unwrap();
         let spread = week.spread(&Terms { bound, max_shift: 20 }).unwrap();

@@ -2,7 +2,7 @@
 
 use crate::analyzed::MONDAY;
 use crate::cron_loop::{day, starts, zone};
-use crontab::{Clocks, Crontab, Demand, Meeting, Starts, Touched, Zone};
+use cron::{Clocks, Crontab, Demand, Meeting, Starts, Touched, Zone};
 use proptest::prelude::*;
 use serde::Deserialize;
 
@@ -24,7 +24,7 @@ struct Row {
 }
 
 fn table() -> Table {
-    serde_json::from_str(include_str!("../../../../tests/vectors/crontab.json")).unwrap()
+    serde_json::from_str(include_str!("../../../../../tests/vectors/crontab.json")).unwrap()
 }
 
 fn read(text: &str) -> Crontab {
@@ -211,6 +211,6 @@ proptest! {
         let view = week.view(1);
         prop_assert_eq!(view.minutes.len(), 10_080);
         prop_assert_eq!(view.minutes.iter().max(), Some(&view.peak.load));
-        prop_assert!(week.spread(&crontab::Terms::default()).unwrap().after <= view.peak.load);
+        prop_assert!(week.spread(&cron::Terms::default()).unwrap().after <= view.peak.load);
     }
 }

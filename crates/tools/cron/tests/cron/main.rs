@@ -1,4 +1,4 @@
-//! The tests of `crontab` as one program, which links faster than one per file.
+//! The tests of `cron` as one program, which links faster than one per file.
 
 mod analyzed;
 mod cron_loop;

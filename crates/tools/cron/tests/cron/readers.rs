@@ -1,7 +1,7 @@
 //! Tests that each reader applies every setting that affects a job's starts, or reports it.
 
 use crate::analyzed::invalid_fields;
-use crontab::{Analysis, ConcurrencyPolicy, Input, Options, Severity, System};
+use cron::{Analysis, ConcurrencyPolicy, Input, Options, Severity, System};
 
 /// Options that analyze the week of Monday, 1 June 2026, and treat the input as typed text rather than a file.
 fn options() -> Options {
@@ -12,7 +12,7 @@ fn options() -> Options {
 
 fn analyze(text: &str, options: &Options) -> Analysis {
     let zones = |name: &str, from, _| (name == "Asia/Bangkok").then(|| vec![(from, 7 * 3600)]);
-    crontab::analyze(&[Input::new("input", text.as_bytes())], options, &zones).unwrap()
+    cron::analyze(&[Input::new("input", text.as_bytes())], options, &zones).unwrap()
 }
 
 /// One line with the system, each job with its starts and policy, and each diagnostic (except two generic ones) with its line.
@@ -102,7 +102,7 @@ fn ranges_are_those_of_the_scheduler() {
 
 #[test]
 fn a_stray_zero_byte_is_not_utf16() {
-    let crontab = crontab::Crontab::read(b"\0\n59", false).unwrap();
+    let crontab = cron::Crontab::read(b"\0\n59", false).unwrap();
     assert_eq!(invalid_fields(crontab.diagnostics()).len(), 2);
 }
 
@@ -161,7 +161,7 @@ fn the_limit_counts_schedules_and_not_other_lines() {
         assert!(!analysis.has_problems());
     }
     let jobs = "0 4 * * * a\n".repeat(2_001);
-    let error = crontab::analyze(&[Input::new("input", jobs.as_bytes())], &options(), &|_, _, _| None);
+    let error = cron::analyze(&[Input::new("input", jobs.as_bytes())], &options(), &|_, _, _| None);
     assert_eq!(error.unwrap_err().code(), "too_many_lines");
     let jobs = format!("[&a {{ScheduleExpression: cron(0 4 * * ? *)}}{}]", ", *a".repeat(2_000));
     let analysis = analyze(&jobs, &options());
@@ -174,7 +174,7 @@ fn only_a_supported_scheduler_can_be_selected() {
     let select = |id: &str| {
         let mut options = options();
         options.system = Some(id.to_owned());
-        let analysis = crontab::analyze(&[Input::new("", b"0 2 * * *")], &options, &|_, _, _| None);
+        let analysis = cron::analyze(&[Input::new("", b"0 2 * * *")], &options, &|_, _, _| None);
         analysis.map(|it| it.files[0].system).map_err(|error| error.code())
     };
     for system in System::SUPPORTED {

@@ -2,7 +2,7 @@
 
 use super::messages::{DiagnosticText, describe_error, id, threshold};
 use crate::{CsvWriter, Options};
-use settings::Analysis;
+use config::Analysis;
 use std::io::{self, Write};
 
 /// `line`, `new` and `fix_file` describe the fix. Scripts may read columns by position, so add new ones at the end.

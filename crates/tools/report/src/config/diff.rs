@@ -2,7 +2,7 @@
 
 use super::messages::file_name;
 use crate::{Options, printable};
-use settings::{FileChange, Fix};
+use config::{FileChange, Fix};
 
 /// Longer lines are minified files, and are truncated.
 const MAX_LINE_BYTES: usize = 2000;

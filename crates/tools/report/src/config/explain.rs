@@ -3,7 +3,7 @@
 use super::messages::{MESSAGES, id, localize};
 use crate::Language;
 use crate::markdown::{code, code_block, table};
-use settings::{Example, Rule};
+use config::{Example, Rule};
 
 /// One rule: what it finds, why that happens, how to fix it, its examples and its sources.
 pub fn explain(rule: &Rule, language: Language) -> String {

@@ -2,7 +2,7 @@
 
 use super::messages::MESSAGES;
 use crate::Options;
-use settings::{Analysis, Diagnostic, QueueReport};
+use config::{Analysis, Diagnostic, QueueReport};
 
 /// How many of a finding's queues are named.
 const MAX_NAMED: usize = 3;

@@ -4,7 +4,7 @@ use super::finding::Finding;
 use super::messages::{self, DiagnosticText, localize, problem_line};
 use super::summary::summary;
 use crate::{Options, printable};
-use settings::{Analysis, Location, Severity};
+use config::{Analysis, Location, Severity};
 use std::io::{self, Write};
 
 pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Write) -> io::Result<()> {

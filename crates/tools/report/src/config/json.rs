@@ -3,9 +3,9 @@
 use super::messages::DiagnosticText;
 use super::summary::Totals;
 use crate::{Options, write_json};
+use config::{Analysis, Caveat, Error, QueueReport};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
-use settings::{Analysis, Caveat, Error, QueueReport};
 use std::io::{self, Write};
 
 const VERSION: u32 = 1;

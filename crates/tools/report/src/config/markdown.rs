@@ -4,7 +4,7 @@ use super::diff;
 use super::messages::{self, DiagnosticText, MESSAGES, position};
 use crate::Options;
 use crate::markdown::{code, code_block, table, text};
-use settings::Analysis;
+use config::Analysis;
 use std::io::{self, Write};
 
 pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Write) -> io::Result<()> {

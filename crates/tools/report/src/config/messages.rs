@@ -1,11 +1,11 @@
 //! The sentences for diagnostics, questions and errors.
 
 use crate::{Catalog, Language, Options, interpolate, printable};
-use serde::Serialize;
-use settings::{
+use config::{
     Analysis, AnswerKind, Applicability, Caveat, Diagnostic, Error, ErrorKind, Fix, Location, Measure,
     OpenQuestion, QueueReport, QueueStatus, Text,
 };
+use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How many subjects the sentence of a caveat names.

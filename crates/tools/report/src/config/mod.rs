@@ -1,4 +1,4 @@
-//! Reports of the queue config checker. Each rule's own text is in its file in the `settings` crate.
+//! Reports of the queue config checker. Each rule's own text is in its file in the `config` crate.
 
 mod csv;
 mod diff;
@@ -20,7 +20,7 @@ pub use summary::Totals;
 pub use text::{Detail, write_text};
 
 use crate::{Format, Options};
-use settings::Analysis;
+use config::Analysis;
 use std::io::{self, Write};
 
 /// Writes the report in any [`Format`].

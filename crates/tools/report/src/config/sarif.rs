@@ -2,8 +2,8 @@
 
 use crate::config::{DiagnosticText, describe_error, localize, messages};
 use crate::{Language, Options, sarif};
+use config::{Analysis, Applicability, Diagnostic, Error, FileChange, Location, QueueReport, Rule};
 use serde_json::{Value, json};
-use settings::{Analysis, Applicability, Diagnostic, Error, FileChange, Location, QueueReport, Rule};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 

@@ -2,8 +2,8 @@
 
 use super::messages::{MESSAGES, count};
 use crate::Language;
+use config::{Analysis, QueueStatus, Severity};
 use serde::Serialize;
-use settings::{Analysis, QueueStatus, Severity};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Each queue is counted once, under the worst result among its consumers.

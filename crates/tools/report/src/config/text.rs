@@ -5,7 +5,7 @@ use super::finding::Finding;
 use super::messages::{self, DiagnosticText, MESSAGES, file_name};
 use crate::{Color, Options};
 use annotate_snippets::{AnnotationKind, Group, Level, Origin, Renderer, Snippet};
-use settings::{Analysis, Diagnostic, Fix, Rule, Severity};
+use config::{Analysis, Diagnostic, Fix, Rule, Severity};
 use std::io::{self, Write};
 use std::ops::Range;
 

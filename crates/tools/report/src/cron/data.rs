@@ -3,7 +3,7 @@
 use super::summary::{Summary, first_day, instant};
 use super::{MESSAGES, description, diagnostic};
 use crate::{CsvWriter, Options};
-use crontab::{ClockChange, Diagnostic, Error, Job, Pair, Spread, System, WeekView};
+use cron::{ClockChange, Diagnostic, Error, Job, Pair, Spread, System, WeekView};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

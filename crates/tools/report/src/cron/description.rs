@@ -2,7 +2,7 @@
 
 use super::MESSAGES;
 use crate::{Language, printable};
-use crontab::{Job, Recurrence, RelativeDay};
+use cron::{Job, Recurrence, RelativeDay};
 use std::fmt::Display;
 
 /// Up to this many values are listed, even if they are evenly spaced.

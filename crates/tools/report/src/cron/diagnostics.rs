@@ -1,7 +1,7 @@
 //! Sentences for the cron analyzer's diagnostics and fixes.
 
 use crate::{Catalog, Language};
-use crontab::{Diagnostic, MendCode, System};
+use cron::{Diagnostic, MendCode, System};
 use std::fmt::Display;
 
 static MESSAGES: Catalog = Catalog::new(

@@ -15,7 +15,7 @@ pub use summary::{job_notes, run_time};
 pub use text::write_changes;
 
 use crate::{Catalog, Format, Language, Options, printable};
-use crontab::{Analysis, Error, System};
+use cron::{Analysis, Error, System};
 use std::io::{self, Write};
 use summary::Summary;
 

@@ -2,7 +2,7 @@
 
 use super::summary::{Statement, Summary};
 use crate::printable;
-use crontab::{Diagnostic, Failure, File, Outcome};
+use cron::{Diagnostic, Failure, File, Outcome};
 use std::collections::BTreeSet;
 
 impl<'a> Summary<'a> {

@@ -2,7 +2,7 @@
 
 use super::summary::Summary;
 use crate::sarif::{self, artifact, escape};
-use crontab::Severity;
+use cron::Severity;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::io::{self, Write};

@@ -2,7 +2,7 @@
 
 use super::{MESSAGES, diagnostic, error, fix, system_name};
 use crate::{Language, Options, printable};
-use crontab::{Analysis, Date, Diagnostic, Job, Pair, Reason, RunTime, Severity};
+use cron::{Analysis, Date, Diagnostic, Job, Pair, Reason, RunTime, Severity};
 use jiff::{Timestamp, civil::DateTime, tz::Offset};
 use std::collections::BTreeMap;
 use std::fmt::Display;

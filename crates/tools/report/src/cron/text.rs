@@ -4,7 +4,7 @@ use super::summary::{Statement, Summary, severity};
 use super::{description, job_notes};
 use crate::excerpt::source_lines;
 use crate::{Color, Excerpt, Options, Table};
-use crontab::{Analysis, File, Job, Severity};
+use cron::{Analysis, File, Job, Severity};
 use scanner::decode;
 use std::io::{self, Write};
 

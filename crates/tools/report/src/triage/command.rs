@@ -3,8 +3,8 @@
 use super::{MESSAGES, lookup};
 use crate::Language;
 use crate::text::is_unsafe;
-use intake::{Analysis, Console, Content, Detail, NoCommand};
 use std::fmt;
+use triage::{Analysis, Console, Content, Detail, NoCommand};
 
 /// The file from which a redrive command reads the body.
 pub(super) const BODY_FILE: &str = "body.bin";

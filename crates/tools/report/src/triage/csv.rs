@@ -3,9 +3,9 @@
 use super::holds::why;
 use super::{Report, decision, id};
 use crate::CsvWriter;
-use intake::Phrasing;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
+use triage::Phrasing;
 
 const HEADER: [&str; 14] = [
     "number",
@@ -52,7 +52,7 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
             why,
             &row.sha256().unwrap_or_default(),
             &row.redrives().map(|count| count.to_string()).unwrap_or_default(),
-            reason.map_or("", intake::Reason::id),
+            reason.map_or("", triage::Reason::id),
             &warnings.join(" "),
             report.file(row.input()),
             row.message_id().unwrap_or_default(),

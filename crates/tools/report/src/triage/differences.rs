@@ -6,8 +6,8 @@ use crate::options::MAX_SCANNED;
 use crate::redaction::hide_secret_fields;
 use crate::text::truncate;
 use crate::{Options, printable, redact};
-use intake::{CountedValue, Differences, DifferingField, Message};
 use std::collections::BTreeSet;
+use triage::{CountedValue, Differences, DifferingField, Message};
 
 /// How many characters of a value are shown, unless two would then look alike.
 const MAX_VALUE: usize = 60;

@@ -2,7 +2,7 @@
 
 use super::MESSAGES;
 use crate::Language;
-use intake::{Cause, Outcome, Phrasing, Reason, Row};
+use triage::{Cause, Outcome, Phrasing, Reason, Row};
 
 /// Why a row passes or fails a gate.
 pub fn why(row: &Row, reason: Reason, language: Language) -> &'static str {

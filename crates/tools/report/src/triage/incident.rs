@@ -5,10 +5,10 @@ use super::note::{quote, timestamp, write_list};
 use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, tool_calls};
 use crate::markdown;
-use intake::{Cause, Overview, Phrasing, Reason, Row};
 use lifecycle::Gate;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
+use triage::{Cause, Overview, Phrasing, Reason, Row};
 
 /// The terms that set limits.
 const POLICY: &[&str] = &[

@@ -3,13 +3,13 @@
 use super::command::BODY_FILE;
 use super::{Report, decision};
 use crate::write_json;
-use intake::{
-    Cause, Detail, Detection, Flaw, Inquiry, LedgerMatches, Message, NoCommand, Overview, Place, Resend,
-    ToolCall, Verdict,
-};
 use serde::ser::{Error as _, SerializeSeq as _};
 use serde::{Serialize, Serializer};
 use std::io::{self, Write};
+use triage::{
+    Cause, Detail, Detection, Flaw, Inquiry, LedgerMatches, Message, NoCommand, Overview, Place, Resend,
+    ToolCall, Verdict,
+};
 
 /// The version of the JSON report.
 const VERSION: u32 = 1;

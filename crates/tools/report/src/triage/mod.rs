@@ -19,15 +19,15 @@ pub use command::{Unavailable, body, command};
 pub use holds::{cause_label, shared_reason, why};
 
 use crate::{Catalog, Format, Language, Options, printable};
-use intake::{
-    Analysis, Detail, Differences, Error, ErrorTexts, Message, MessageGroup, Phrasing, Reason, Row, Selector,
-    System,
-};
 use lifecycle::Gate;
 use serde::Serialize;
 use serde_json::Value;
 use std::fmt::Display;
 use std::io::{self, Write};
+use triage::{
+    Analysis, Detail, Differences, Error, ErrorTexts, Message, MessageGroup, Phrasing, Reason, Row, Selector,
+    System,
+};
 
 static MESSAGES: Catalog = Catalog::new(
     include_str!("../../messages/triage.en.json"),

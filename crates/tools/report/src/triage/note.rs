@@ -3,9 +3,9 @@
 use super::holds::why;
 use super::{Report, id, tool_calls};
 use crate::markdown;
-use intake::{Body, Detail, GateResult, Row};
 use jiff::Timestamp;
 use std::io::{self, Write};
+use triage::{Body, Detail, GateResult, Row};
 
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
     let detail = report.details().next().ok_or(io::ErrorKind::InvalidData)??;

@@ -4,10 +4,10 @@ use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, id};
 use crate::redaction::hide_secret_fields;
 use crate::{Color, Table, redact, shell_word, write_json};
-use intake::{MessageGroup, Overview, Question, Reason, is_named_as_key};
 use lifecycle::Gate;
 use std::collections::BTreeSet;
 use std::io;
+use triage::{MessageGroup, Overview, Question, Reason, is_named_as_key};
 
 /// A longer rule, which lists many errors of one kind, is left to `--json`.
 const MAX_RULE_BYTES: usize = 4_000;

@@ -2,9 +2,9 @@
 
 use super::holds::{cause_label, reason_sentence};
 use super::{Report, ledger_summary};
-use intake::{Cause, HOLD_COPIES, MessageGroup, Notice, Outcome, Overview, Phrasing, Reason, Row, Spellings};
 use lifecycle::{Gate, REDRIVE_GATES};
 use std::collections::{BTreeMap, BTreeSet};
+use triage::{Cause, HOLD_COPIES, MessageGroup, Notice, Outcome, Overview, Phrasing, Reason, Row, Spellings};
 
 /// How many groups are shown to people. JSON has all of them.
 pub(super) const MAX_GROUPS: usize = 20;

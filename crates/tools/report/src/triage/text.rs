@@ -3,9 +3,9 @@
 use super::summary::MAX_GROUPS;
 use super::{Report, differences, questions, tool_calls};
 use crate::{Color, Table};
-use intake::{Cause, MessageGroup, Overview, Phrasing};
 use std::io::{self, Write};
 use std::iter;
+use triage::{Cause, MessageGroup, Overview, Phrasing};
 
 /// Up to this many messages are also listed one by one.
 const MAX_ITEMIZED: usize = 10;

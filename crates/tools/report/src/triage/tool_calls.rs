@@ -4,8 +4,8 @@ use super::Report;
 use crate::redaction::hide_secret_fields;
 use crate::text::truncate;
 use crate::{Color, Table, markdown};
-use intake::ToolCall;
 use std::io::{self, Write};
+use triage::ToolCall;
 
 /// The most characters shown of a value. The JSON report has all of it.
 const MAX_CHARACTERS: usize = 200;

@@ -41,7 +41,7 @@ pub struct LedgerMatches {
 /// A record of earlier redrives, by operation ID.
 ///
 /// ```
-/// let (ledger, bad) = intake::Ledger::read("pay-7f31, 2, 2026-03-14T11:56:00Z\npay-8 0\nnonsense");
+/// let (ledger, bad) = triage::Ledger::read("pay-7f31, 2, 2026-03-14T11:56:00Z\npay-8 0\nnonsense");
 /// assert_eq!(ledger.of("pay-7f31").unwrap().redrives, 2);
 /// assert_eq!(ledger.of("pay-8").unwrap().last, None);
 /// assert_eq!(bad[0].line, 3);

@@ -17,11 +17,11 @@ use std::sync::OnceLock;
 /// JSON from a queue is split as it is read. Text output and agent conversations are split once, when they are opened.
 ///
 /// ```
-/// let export = intake::Export::open(br#"{"Messages":[{"MessageId":"m-1","Body":"x"}]}"#, None)?;
+/// let export = triage::Export::open(br#"{"Messages":[{"MessageId":"m-1","Body":"x"}]}"#, None)?;
 /// let message = export.messages().flatten().next().unwrap();
-/// assert_eq!(message.system, intake::System::Sqs);
+/// assert_eq!(message.system, triage::System::Sqs);
 /// assert_eq!(export.message_at(message.place), Some(message));
-/// # Ok::<(), intake::ReadError>(())
+/// # Ok::<(), triage::ReadError>(())
 /// ```
 #[derive(Clone, Debug)]
 pub struct Export<'a> {

@@ -81,7 +81,7 @@ pub enum Trap {
 /// fraction. Exponent notation is rejected, because in real exports it appears only in corrupted timestamps.
 ///
 /// ```
-/// use intake::{Unit, read_time};
+/// use triage::{Unit, read_time};
 /// let at = 1_773_295_200_125_000;
 /// assert_eq!(read_time("1773295200.125"), Some((at, Unit::EpochSeconds)));
 /// assert_eq!(read_time("1773295200125"), Some((at, Unit::EpochMilliseconds)));

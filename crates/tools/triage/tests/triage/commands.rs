@@ -3,10 +3,10 @@
 #![expect(clippy::disallowed_methods, reason = "the tests read their tables from files")]
 
 use crate::reading::{command_if_passed, read};
-use intake::Part;
 use serde::{Deserialize, Serialize};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
+use triage::Part;
 
 /// A dead letter that passes every gate.
 #[derive(Deserialize)]
@@ -51,7 +51,7 @@ struct Arrival {
 }
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/intake/commands")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/triage/commands")
 }
 
 fn table<T: for<'de> Deserialize<'de>>(file: &str) -> Vec<T> {
@@ -109,12 +109,12 @@ fn every_command_delivered_the_body_and_its_metadata() {
     assert_eq!((&along("dead set")["dead"], &along("BullMQ")["failed"]), (&0.into(), &0.into()));
     assert_eq!(along("BullMQ")["atm"], "3");
     assert_eq!((&along("Laravel")["failed"], &along("Symfony")["failed"]), (&0.into(), &0.into()));
-    assert!(wrong.is_empty(), "\n{wrong}Run the scripts of tests/intake/commands again.\n");
+    assert!(wrong.is_empty(), "\n{wrong}Run the scripts of tests/triage/commands again.\n");
 }
 
-/// Writes the scripts' input to the file named by `COMMANDS`: `cargo test -p intake --test intake commands:: -- --ignored`.
+/// Writes the scripts' input to the file named by `COMMANDS`: `cargo test -p triage --test triage commands:: -- --ignored`.
 #[test]
-#[ignore = "writes a file for the scripts of tests/intake/commands"]
+#[ignore = "writes a file for the scripts of tests/triage/commands"]
 fn write_commands_file() {
     let file = std::env::var("COMMANDS").unwrap_or_else(|_| panic!("COMMANDS names no file"));
     std::fs::write(folder().join(file), serde_json::to_vec(&runs()).unwrap()).unwrap();

@@ -1,10 +1,10 @@
 //! Tests which gate holds a message and why. Each case is a kind of mistake reported from real redrives.
 
 use crate::reading::{details, read};
-use intake::{Basis, BodyEncoding, Ledger, Options, Policy, Reason, Said, Statement, Verdict};
 use lifecycle::Gate;
 use sha2::{Digest as _, Sha256};
 use std::fmt::Write as _;
+use triage::{Basis, BodyEncoding, Ledger, Options, Policy, Reason, Said, Statement, Verdict};
 
 /// 2026-03-14T12:00:00Z.
 const NOW: i64 = 1_773_489_600_000_000;
@@ -330,7 +330,7 @@ fn a_gate_reports_the_author_and_source_of_its_statement() {
     );
 }
 
-fn resent(paste: &str, decision: &Verdict) -> Option<intake::Resend> {
+fn resent(paste: &str, decision: &Verdict) -> Option<triage::Resend> {
     let reading = read(paste.as_bytes(), None);
     reading.records[0].resend(decision, "dlq-lab-body-1.bin").ok()
 }
@@ -346,7 +346,7 @@ fn a_command_is_shown_only_when_every_gate_passes() {
         resend.command
     );
     assert!(resend.deletion.is_some_and(|deletion| deletion.contains("delete-message")));
-    assert!(resend.caveats.contains(&intake::Caveat::NewBrokerId));
+    assert!(resend.caveats.contains(&triage::Caveat::NewBrokerId));
     let holds = decided(&paste, &policy, &Statement::default(), "");
     assert_eq!(resent(&paste, &holds[0]), None);
 }

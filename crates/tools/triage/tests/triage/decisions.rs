@@ -4,13 +4,13 @@
 
 use crate::pasted::{differences, table};
 use crate::reading::{details, read};
-use intake::{Detail, Ledger, Options, Policy, Said, Statement};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::Path;
+use triage::{Detail, Ledger, Options, Policy, Said, Statement};
 
 /// 2026-03-14T12:00:00Z.
 const NOW: i64 = 1_773_489_600_000_000;
@@ -69,7 +69,7 @@ struct Terms {
 impl Terms {
     fn beside(fault: &str) -> Option<Terms> {
         let name = fault.rsplit_once('.')?.0;
-        let text = std::fs::read(folder().join("intake/faults").join(format!("{name}.terms.json"))).ok()?;
+        let text = std::fs::read(folder().join("triage/faults").join(format!("{name}.terms.json"))).ok()?;
         Some(serde_json::from_slice(&text).unwrap())
     }
 }
@@ -80,7 +80,7 @@ fn its_own() -> Option<String> {
 }
 
 fn folder() -> &'static Path {
-    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests"))
+    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests"))
 }
 
 fn rows() -> Vec<Row> {
@@ -107,7 +107,7 @@ fn every_reported_case_has_a_row() {
         name: String,
     }
     let read = |file: &str| -> Vec<Named> {
-        serde_json::from_slice(&std::fs::read(folder().join("intake").join(file)).unwrap()).unwrap()
+        serde_json::from_slice(&std::fs::read(folder().join("triage").join(file)).unwrap()).unwrap()
     };
     let names: Vec<String> =
         ["cases.json", "decisions.json"].iter().flat_map(|file| read(file)).map(|row| row.name).collect();
@@ -162,8 +162,8 @@ fn every_case_has_its_expected_decision() {
         let file = |folder_of: &str, file: &str| std::fs::read(folder().join(folder_of).join(file)).unwrap();
         let bytes = match (paste, sample, &row.fault) {
             (Some(text), None, None) => text.into_bytes(),
-            (None, Some(name), None) => file("intake/samples", &name),
-            (None, None, Some(name)) => file("intake/faults", name),
+            (None, Some(name), None) => file("triage/samples", &name),
+            (None, None, Some(name)) => file("triage/faults", name),
             _ => panic!("{name}: a paste, a sample or a fault"),
         };
         let reading = read(&bytes, None);
@@ -237,7 +237,7 @@ fn every_case_has_its_expected_decision() {
 
 #[test]
 fn a_truncated_regression_input_is_parsed_or_rejected() {
-    let entries = std::fs::read_dir(folder().join("intake/faults")).unwrap();
+    let entries = std::fs::read_dir(folder().join("triage/faults")).unwrap();
     for path in entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_file()) {
         let bytes = std::fs::read(&path).unwrap();
         for end in 0..bytes.len() {

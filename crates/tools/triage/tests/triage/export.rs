@@ -2,15 +2,15 @@
 
 #![expect(clippy::disallowed_methods, reason = "the tests read sample files")]
 
-use intake::{Export, Flaw, ReadErrorCode, System};
 use std::fs;
 use std::path::{Path, PathBuf};
+use triage::{Export, Flaw, ReadErrorCode, System};
 
 const FIRST: &str = r#"{"MessageId":"m-1","Body":"one"}"#;
 const SECOND: &str = r#"{"MessageId":"m-2","Body":"two"}"#;
 
 fn samples() -> Vec<(PathBuf, Vec<u8>)> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/intake");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/triage");
     let entries = ["samples", "exports", "faults", "redrives"]
         .into_iter()
         .flat_map(|folder| fs::read_dir(root.join(folder)).unwrap());

@@ -1,7 +1,7 @@
 //! Tests operations that failed in several queues, the `redrive.py` ledger, and evidence files as providers export them.
 
-use intake::{Analysis, Input, Join, Ledger, Options, Terms, analyze};
 use serde_json::{Value, json};
+use triage::{Analysis, Input, Join, Ledger, Options, Terms, analyze};
 
 const ARN: &str = "arn:aws:sqs:eu-west-1:123456789012:";
 const URL: &str = "https://sqs.eu-west-1.amazonaws.com/123456789012/";
@@ -45,7 +45,7 @@ fn ledger(attempts: &[Value]) -> Ledger {
     Ledger::parse(Input::new("ledger", text.as_bytes())).unwrap()
 }
 
-fn run(messages: &[Value], options: &Options) -> Result<Analysis<'static>, intake::Error> {
+fn run(messages: &[Value], options: &Options) -> Result<Analysis<'static>, triage::Error> {
     analyze(&[Input::new("export", json!(messages).to_string().as_bytes())], options)
         .map(Analysis::into_owned)
 }

@@ -1,14 +1,14 @@
 //! Tests groups, evidence files and rules, on the sample incident and on small exports.
 
-use intake::{
-    Analysis, Cause, Effect, Error, Input, Join, Ledger, Options, Question, Reason, Row, Terms, analyze,
-};
 use lifecycle::Gate;
 use serde_json::{Value, json};
+use triage::{
+    Analysis, Cause, Effect, Error, Input, Join, Ledger, Options, Question, Reason, Row, Terms, analyze,
+};
 
 macro_rules! fixture {
     ($path:literal) => {
-        include_str!(concat!("../../../../tests/intake/", $path))
+        include_str!(concat!("../../../../../tests/triage/", $path))
     };
 }
 
@@ -302,7 +302,7 @@ fn created_can_be_a_path() {
     assert_eq!(decide(&export, terms.clone(), &[]), ["redrive", "too_old", "creation_unknown"]);
     let verdict = run(&export, &options(terms, &[]).unwrap()).unwrap().message(0).unwrap().verdict;
     assert_eq!(verdict.gates[4].path.as_deref(), Some("body.placed"));
-    assert_eq!(verdict.deadline, intake::read_time("2026-03-16T00:00:00Z").map(|it| it.0));
+    assert_eq!(verdict.deadline, triage::read_time("2026-03-16T00:00:00Z").map(|it| it.0));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The tests of `intake` as one program, which links faster than one per file.
+//! The tests of `triage` as one program, which links faster than one per file.
 
 mod pasted;
 mod reading;
@@ -10,7 +10,7 @@ mod export;
 mod exports;
 mod identity;
 mod incident;
-mod intake;
+mod samples;
 mod questions;
 mod readers;
 mod redrive_ledger;

@@ -1,4 +1,4 @@
-//! Shared test helpers: load the tables in `tests/intake`, and compare a parse result with expected values.
+//! Shared test helpers: load the tables in `tests/triage`, and compare a parse result with expected values.
 
 #![expect(clippy::disallowed_methods, reason = "the tests read their tables from files")]
 
@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 pub(crate) fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/intake")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/triage")
 }
 
 pub(crate) fn table<T: for<'de> Deserialize<'de>>(file: &str) -> Vec<T> {

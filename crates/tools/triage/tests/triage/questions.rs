@@ -4,11 +4,11 @@
 
 use crate::large_export::large_export;
 use crate::reading::{details, read};
-use intake::{
+use std::path::Path;
+use triage::{
     BodyEncoding, Detail, Input, Inquiry, Light, Message, Options, Policy, Question, Said, Standing,
     Statement, analyze,
 };
-use std::path::Path;
 
 const HOUR: i64 = 3_600_000_000;
 
@@ -53,7 +53,7 @@ impl Answers {
             }
             Question::Encoding => statement.body_encoding = said(BodyEncoding::Text),
             Question::Original => {
-                let hash = record.body().and_then(intake::Body::digest);
+                let hash = record.body().and_then(triage::Body::digest);
                 statement.original_sha256 = said(hash.unwrap_or_default());
             }
             Question::Redrives => statement.redrives = said(u32::from(statement.redrives.is_some())),
@@ -73,7 +73,7 @@ impl Answers {
 }
 
 fn samples() -> Vec<(String, Vec<u8>)> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/intake/samples");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/triage/samples");
     let mut files: Vec<_> = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     files.sort();
     let is_sample = |path: &&std::path::PathBuf| !path.ends_with("index.json");

@@ -3,14 +3,14 @@
 #![expect(clippy::disallowed_methods, reason = "the tests read sample files")]
 
 use crate::reading::command_if_passed;
-use intake::{Export, Loss, Message, NoCommand, ReadErrorCode, System, WarningCode};
 use serde_json::{Value, json};
+use triage::{Export, Loss, Message, NoCommand, ReadErrorCode, System, WarningCode};
 
 /// 2026-03-14T09:00:00Z, in microseconds.
 const CREATED: i64 = 1_773_478_800_000_000;
 
 fn text(file: &str) -> String {
-    std::fs::read_to_string(format!("{}/../../tests/intake/{file}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+    std::fs::read_to_string(format!("{}/../../../tests/triage/{file}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
 fn messages(text: &str) -> Vec<Message> {

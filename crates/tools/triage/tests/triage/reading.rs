@@ -1,12 +1,12 @@
 //! Collects everything that reading or analyzing an export gives, so that a test can look at any part of it.
 
-use intake::{
+use serde::Serialize;
+use triage::{
     Broken, Detail, Detection, Encoding, Export, Form, Input, Message, NoCommand, Options, ReadError, Resend,
     System, analyze,
 };
-use serde::Serialize;
 
-/// A whole export. The tables in `tests/intake` point into its JSON.
+/// A whole export. The tables in `tests/triage` point into its JSON.
 #[derive(PartialEq, Debug, Default, Serialize)]
 pub(crate) struct Reading {
     pub(crate) encoding: Option<Encoding>,

@@ -1,6 +1,6 @@
 //! Tests the CSV ledger in the dialects that programs, spreadsheets and people write.
 
-use intake::{Entry, Ledger};
+use triage::{Entry, Ledger};
 
 fn entry(text: &str, id: &str) -> Option<Entry> {
     let (ledger, bad) = Ledger::read(text);

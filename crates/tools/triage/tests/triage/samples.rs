@@ -7,12 +7,12 @@
 
 use crate::pasted::{differences, folder, table};
 use crate::reading::{Reading, read};
-use intake::{Content, Flaw, Form, ReadErrorCode, System, WarningCode};
 use proptest::prelude::{any, prop, prop_assert, prop_assert_eq, proptest};
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
+use triage::{Content, Flaw, Form, ReadErrorCode, System, WarningCode};
 
 fn sample(file: &str) -> Vec<u8> {
     std::fs::read(folder().join("samples").join(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
@@ -129,7 +129,7 @@ fn each_tool_call_has_its_own_result_or_none() {
 fn every_read_error_has_a_message_in_each_language() {
     let rows: Vec<Expected> = table("systems-read.json");
     for language in ["en", "th"] {
-        let file = folder().join(format!("../../crates/report/messages/triage.{language}.json"));
+        let file = folder().join(format!("../../crates/tools/report/messages/triage.{language}.json"));
         let words: Value = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
         for code in rows.iter().filter_map(|row| row.holds.get("/refusal/code")?.as_str()) {
             assert!(words["refusal"][code].is_string(), "{language}: {code}");

@@ -1,16 +1,16 @@
 //! Tests the parsing of tool calls in dumps from agent frameworks.
 
-use intake::CallOutcome::{
-    Approved, AwaitingApproval, Failed, HasResult, NoResult, Paused, Rejected, TimedOut,
-};
-use intake::{CallOutcome, Input, Options, ToolCall, analyze};
 use lifecycle::Gate;
 use serde_json::{Value, json};
+use triage::CallOutcome::{
+    Approved, AwaitingApproval, Failed, HasResult, NoResult, Paused, Rejected, TimedOut,
+};
+use triage::{CallOutcome, Input, Options, ToolCall, analyze};
 
 /// The name and text of each dump.
 macro_rules! dumps {
     ($($name:literal),+) => {
-        [$(($name, include_str!(concat!("../../../../tests/intake/agents/", $name)))),+]
+        [$(($name, include_str!(concat!("../../../../../tests/triage/agents/", $name)))),+]
     };
 }
 

@@ -3,16 +3,16 @@
 #![expect(clippy::disallowed_methods, reason = "it reads fixtures and runs a shell")]
 
 use crate::reading::details;
-use intake::{Detail, Ledger, NoCommand, Options, Policy, Reason, Verdict};
 use serde_json::{Value, json};
 use std::process::Command;
+use triage::{Detail, Ledger, NoCommand, Options, Policy, Reason, Verdict};
 
 const NOW: i64 = 1_773_489_600_000_000;
 const TODAY: &str = "2026-03-14T09:00:00Z";
 const OLD: &str = "2026-03-01T09:00:00Z";
 
 fn fixture(name: &str) -> Value {
-    let path = format!("{}/../../tests/intake/redrives/{name}.json", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../../../tests/triage/redrives/{name}.json", env!("CARGO_MANIFEST_DIR"));
     serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap()
 }
 

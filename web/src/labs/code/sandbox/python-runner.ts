@@ -4,11 +4,11 @@
 // reaches outside that memory is reported as `TAINTED` before it has an effect, and the checker then replaces the worker.
 import type { loadPyodide } from 'pyodide';
 import { info } from 'pyodide/pyodide-lock.json';
-import handler from '../../../../../crates/codecheck/runtime/handler.py?raw';
-import lifecycle from '../../../../../crates/codecheck/runtime/lifecycle.py?raw';
-import setOrder from '../../../../../crates/codecheck/runtime/set_order.py?raw';
-import driver from '../../../../../crates/codecheck/runtime/sql.py?raw';
-import unitTests from '../../../../../crates/codecheck/runtime/unit_tests.py?raw';
+import handler from '../../../../../crates/tools/codecheck/runtime/handler.py?raw';
+import lifecycle from '../../../../../crates/tools/codecheck/runtime/lifecycle.py?raw';
+import setOrder from '../../../../../crates/tools/codecheck/runtime/set_order.py?raw';
+import driver from '../../../../../crates/tools/codecheck/runtime/sql.py?raw';
+import unitTests from '../../../../../crates/tools/codecheck/runtime/unit_tests.py?raw';
 import { type PythonBinaries, type PythonJob, TAINTED } from './messages.ts';
 import host from './python_host.py?raw';
 import { watchImports } from './python-imports.ts';

@@ -1,8 +1,8 @@
 // Runs in the sandbox's worker, beside the learner's code: answers each batch of request lines with reply lines.
 import { sha256 } from '@noble/hashes/sha2.js';
-import { createRuntime as handler } from '../../../../../crates/codecheck/runtime/handler.js';
-import { createRuntime as lifecycle } from '../../../../../crates/codecheck/runtime/lifecycle.js';
-import { modules } from '../../../../../crates/codecheck/runtime/sql.js';
+import { createRuntime as handler } from '../../../../../crates/tools/codecheck/runtime/handler.js';
+import { createRuntime as lifecycle } from '../../../../../crates/tools/codecheck/runtime/lifecycle.js';
+import { modules } from '../../../../../crates/tools/codecheck/runtime/sql.js';
 import type { SandboxFailure } from './failure.ts';
 import { Guard } from './guard.ts';
 import type { RuntimeName } from './messages.ts';
@@ -34,7 +34,7 @@ function listen(port: MessagePort, name: RuntimeName, program: Program, lineCoun
   // A handler may leave a call unawaited. The checker judges what comes of that.
   addEventListener('unhandledrejection', (event) => event.preventDefault());
 
-  /** Picks the same functions as `crates/report/check/loader.js` does for the CLI. */
+  /** Picks the same functions as `crates/tools/report/check/loader.js` does for the CLI. */
   function load(globals = {}): Functions {
     Object.assign(globalThis, globals);
     const exported: Functions = {};

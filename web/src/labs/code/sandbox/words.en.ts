@@ -1,5 +1,5 @@
 // The sandbox's error messages in English.
-import messages from '../../../../../crates/report/messages/check.en.json' with { type: 'json' };
+import messages from '../../../../../crates/tools/report/messages/check.en.json' with { type: 'json' };
 
 export const words = {
   atLine: (line: number, text: string) => `Line ${line}: ${text}`,

@@ -1,5 +1,5 @@
 // The sandbox's error messages in Thai.
-import messages from '../../../../../crates/report/messages/check.th.json' with { type: 'json' };
+import messages from '../../../../../crates/tools/report/messages/check.th.json' with { type: 'json' };
 import type { SandboxText } from './texts.ts';
 
 export const words: SandboxText = {

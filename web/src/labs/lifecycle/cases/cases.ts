@@ -1,4 +1,4 @@
-// The cases that the learner decides. Each stage is a link that the core replays; `crates/lifecycle/tests/lifecycle/story.rs` checks every outcome.
+// The cases that the learner decides. Each stage is a link that the core replays; `crates/labs/lifecycle/tests/lifecycle/story.rs` checks every outcome.
 import { fieldOf, withFields } from '../../../core/links.ts';
 import type { View } from '../../../core/view.ts';
 import type { StoryGate } from '../../../ui/gates.ts';

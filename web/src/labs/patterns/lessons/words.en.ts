@@ -10,7 +10,7 @@ export interface Lesson {
   limits: string;
 }
 
-/** The stages follow those in `crates/patterns/src/models`. */
+/** The stages follow those in `crates/labs/patterns/src/models`. */
 export interface GuideWords {
   /** Asked before the first rebalance. */
   question: string;

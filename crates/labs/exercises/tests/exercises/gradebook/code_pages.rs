@@ -4,7 +4,7 @@ use super::FIRST;
 use encoding_rs::{
     EUC_KR, GBK, WINDOWS_874, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252, WINDOWS_1256, WINDOWS_1257,
 };
-use levels::gradebook::{Encoding, Gradebook, Options, Refusal};
+use exercises::gradebook::{Encoding, Gradebook, Options, Refusal};
 
 /// Reads a sheet of `rows` students, once with each of the comma-separated names first.
 fn readings(

@@ -1,8 +1,8 @@
 //! A hand-in that was cut at any length never leaves its student with a low total and no flag.
 
 use super::{FIRST, SECOND, course, summary};
-use levels::gradebook::{Options, Table};
-use levels::hand_in;
+use exercises::gradebook::{Options, Table};
+use exercises::hand_in;
 
 const MARK: &str = "dlqh1.";
 

@@ -2,8 +2,8 @@
 
 use super::generator::Random;
 use super::{FIRST, SECOND, course, summary};
-use levels::gradebook::{Mark, Options, Table};
-use levels::hand_in;
+use exercises::gradebook::{Mark, Options, Table};
+use exercises::hand_in;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
@@ -93,9 +93,9 @@ fn a_shared_id_is_flagged_unless_one_name_contains_the_other_as_whole_words() {
 
 #[test]
 fn an_ordinary_form_has_one_row_for_each_id() {
-    let minimal = answered(include_str!("../../../../../tests/grades/minimal.csv"), &[]);
+    let minimal = answered(include_str!("../../../../../../tests/grades/minimal.csv"), &[]);
     assert_eq!((&*summary(&minimal), minimal.doubts.len()), ("6501001|นายสมชาย ใจดี=2", 0));
-    let form = answered(include_str!("../../../../../tests/grades/forms.csv"), &[]);
+    let form = answered(include_str!("../../../../../../tests/grades/forms.csv"), &[]);
     let totals: Vec<_> = form.students.iter().map(|it| (&*it.id, it.total > 0, it.is_in_doubt)).collect();
     let ids = ["6501001", "6501002", "6501003", "6501004", "6501005"];
     assert_eq!(totals, ids.map(|id| (id, true, false)));
@@ -103,7 +103,7 @@ fn an_ordinary_form_has_one_row_for_each_id() {
 
 #[test]
 fn nickname_doubts_are_answered_separately_and_answers_survive_new_lines() {
-    let chat = include_str!("../../../../../tests/grades/line.txt");
+    let chat = include_str!("../../../../../../tests/grades/line.txt");
     let doubts = answered(chat, &[]).doubts;
     let key = |lines: [u32; 2]| {
         doubts.iter().find(|doubt| doubt.rows.iter().map(|row| row.1).eq(lines)).unwrap().key.clone()

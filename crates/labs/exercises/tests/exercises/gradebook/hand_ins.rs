@@ -2,8 +2,8 @@
 
 use super::generator::{MEDIA, Random, class};
 use super::{FIRST, SECOND, code, course, summary};
-use levels::gradebook::{DoubtKind, Mark, Options, Table};
-use levels::{Verdict, find_codes, hand_in, roster};
+use exercises::gradebook::{DoubtKind, Mark, Options, Table};
+use exercises::{Verdict, find_codes, hand_in, roster};
 use std::collections::BTreeSet;
 
 fn lines(name: &str, id: &str, codes: &str, seed: u32) -> String {

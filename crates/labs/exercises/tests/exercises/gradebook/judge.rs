@@ -1,8 +1,8 @@
 //! Grades a text with the lifecycle exercises, as the Teach page does, and compares the table with the expected results.
 
 use super::generator::{Class, Work};
-use levels::gradebook::{Catalog, Gradebook, Mark, Options, Table};
-use levels::{Code, Level, roster};
+use exercises::gradebook::{Catalog, Gradebook, Mark, Options, Table};
+use exercises::{Code, Level, roster};
 use std::collections::BTreeMap;
 
 pub(crate) struct Course(pub(crate) Vec<(String, Level)>);

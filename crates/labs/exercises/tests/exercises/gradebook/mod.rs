@@ -7,10 +7,10 @@ mod generator;
 mod hand_ins;
 mod judge;
 
+use exercises::gradebook::{Encoding, Gradebook, MAX_BYTES, Mark, Options, Refusal, Role, Table};
+use exercises::{Code, Submission, Verdict, roster};
 use generator::{MEDIA, class};
 use judge::{Course, assert_truth};
-use levels::gradebook::{Encoding, Gradebook, MAX_BYTES, Mark, Options, Refusal, Role, Table};
-use levels::{Code, Submission, Verdict, roster};
 
 const FIRST: &str = "dlq1.first-contact.1.c..tnD23tc";
 const SECOND: &str = "dlq1.two-gates.1.u~n12~d.HELD:unknown_effect.AWISXQA";
@@ -138,16 +138,16 @@ fn reported_inputs_credit_the_right_student_or_nobody() {
     let course = course();
     let (first, second) = ("วิชัย บุญมี=1", "ศรีวิไล=1");
     for (text, expected) in [
-        (include_str!("../../../../../tests/grades/teams-preview.txt"), "Wichai Boonmee=1, ?7".to_owned()),
-        (include_str!("../../../../../tests/grades/teams-reply.txt"), "?1, ?8".to_owned()),
-        (include_str!("../../../../../tests/grades/line-blank-line.txt"), "?4".to_owned()),
-        (include_str!("../../../../../tests/grades/discord-section.txt"), "?3".to_owned()),
+        (include_str!("../../../../../../tests/grades/teams-preview.txt"), "Wichai Boonmee=1, ?7".to_owned()),
+        (include_str!("../../../../../../tests/grades/teams-reply.txt"), "?1, ?8".to_owned()),
+        (include_str!("../../../../../../tests/grades/line-blank-line.txt"), "?4".to_owned()),
+        (include_str!("../../../../../../tests/grades/discord-section.txt"), "?3".to_owned()),
         (
-            include_str!("../../../../../tests/grades/seat-number.csv"),
+            include_str!("../../../../../../tests/grades/seat-number.csv"),
             format!("3/1 #1|{first}, 3/2 #1|กานดา {second}"),
         ),
         (
-            include_str!("../../../../../tests/grades/thai-title-column.csv"),
+            include_str!("../../../../../../tests/grades/thai-title-column.csv"),
             format!("{first}, ต้นกล้า {second}"),
         ),
     ] {
@@ -185,7 +185,7 @@ fn a_title_is_not_a_name_and_a_seat_is_an_id_only_with_its_room() {
 fn a_total_is_flagged_if_it_depends_on_a_guessed_owner() {
     let course = course();
     let guessed = |text: &str| course.grade(&with_codes(text)).students.remove(0).guessed_lines;
-    let hand_in = levels::hand_in::write("Malee", "", FIRST, 0).unwrap().remove(0);
+    let hand_in = exercises::hand_in::write("Malee", "", FIRST, 0).unwrap().remove(0);
     assert_eq!(guessed("10:32\tMalee\t<A>\n10:33\tMalee\t<A> <B>"), [1, 2]);
     assert_eq!(guessed("6501\tMalee\t<A>"), [1]);
     assert_eq!(guessed(&format!("10:32\tMalee\t<A>\n10:33\tMalee\t<B>\n{hand_in}")), [2]);
@@ -206,7 +206,7 @@ fn the_gradebook_and_the_import_find_the_same_wrapped_codes() {
         texts.push(pieces.collect::<Vec<_>>().join(separator));
     }
     for text in texts {
-        assert_eq!(levels::find_codes(&text), codes, "{text}");
+        assert_eq!(exercises::find_codes(&text), codes, "{text}");
         assert_eq!(
             course.replay(text.as_bytes(), &Options::default()).codes().len(),
             course.0.len(),

@@ -1,7 +1,7 @@
 //! A value is known only if the code that sets it certainly runs, and nothing that might change it follows.
 
 use super::{project, summary};
-use settings::{Input, Options, QueueStatus, analyze};
+use config::{Input, Options, QueueStatus, analyze};
 
 fn expand(code: &str) -> String {
     let new = if code.contains("val ") { "" } else { "new " };

@@ -3,10 +3,10 @@
 mod certainty;
 
 use super::{discovered, project, summary};
-use settings::Analysis;
+use config::Analysis;
 
 const RAW: &str =
-    include_str!("../../../../../tests/settings/cases/spring-raw-deserializer/src/main/java/K.java");
+    include_str!("../../../../../../tests/config/cases/spring-raw-deserializer/src/main/java/K.java");
 const HANDLER: &str =
     "class H { Object h() { return new DefaultErrorHandler(new DeadLetterPublishingRecoverer(t)); } }";
 

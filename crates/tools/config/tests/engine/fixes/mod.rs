@@ -3,11 +3,11 @@
 mod property;
 
 use super::{check, inputs, only, with_unsafe_fixes};
-use settings::{Fix, Options, Severity, apply_fixes};
+use config::{Fix, Options, Severity, apply_fixes};
 
 macro_rules! case {
     ($path:literal) => {
-        ($path, include_str!(concat!("../../../../../tests/settings/cases/", $path)))
+        ($path, include_str!(concat!("../../../../../../tests/config/cases/", $path)))
     };
 }
 

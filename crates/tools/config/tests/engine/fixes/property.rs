@@ -1,8 +1,8 @@
-//! Tests that safe fixes add no resource and no finding, using the files in `tests/settings` with their numbers varied.
+//! Tests that safe fixes add no resource and no finding, using the files in `tests/config` with their numbers varied.
 
 #![expect(clippy::disallowed_methods, reason = "it reads the inputs and the number of variants")]
 
-use settings::{Analysis, Input, Options, analyze, apply_fixes};
+use config::{Analysis, Input, Options, analyze, apply_fixes};
 use std::fs;
 use std::path::Path;
 
@@ -50,7 +50,7 @@ fn assert_no_new_finding(before: &Analysis, after: &Analysis, text: &str) {
 #[test]
 fn safe_fixes_add_no_resource_and_no_finding_and_a_second_run_changes_nothing() {
     let mut files = Vec::new();
-    read_all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/settings"), &mut files);
+    read_all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/config"), &mut files);
     files.retain(|(name, text)| !name.ends_with(".case.json") && text.len() < 8000);
     let variants = std::env::var("FIX_VARIANTS").map_or(2, |it| it.parse().unwrap());
     let (options, mut changed) = (Options::default(), 0);

@@ -4,7 +4,7 @@ mod generator;
 mod oracle;
 mod units;
 
-use crontab::{Analysis, Diagnostic, Options, Severity, analyze};
+use cron::{Analysis, Diagnostic, Options, Severity, analyze};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use scanner::Input;

@@ -1,7 +1,7 @@
 //! Unit files: drop-ins, resets, settings, and the fixes for rejected expressions.
 
 use super::{analyze_at, codes, errors, next_runs, offsets, seconds};
-use crontab::{Clocks, Crontab, Demand, Input, Options, Terms, analyze};
+use cron::{Clocks, Crontab, Demand, Input, Options, Terms, analyze};
 
 const NOW: &str = "2026-06-03 12:00:30";
 const MONDAY: i32 = 20_605;

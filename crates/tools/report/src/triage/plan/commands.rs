@@ -5,7 +5,7 @@ use crate::markdown::{code, code_block};
 use crate::text::is_unsafe;
 use crate::triage::{id, lookup};
 use crate::{Catalog, Language};
-use intake::{Detail, NoCommand, Resend, System, Variant};
+use triage::{Detail, NoCommand, Resend, System, Variant};
 
 static MESSAGES: Catalog = Catalog::new(
     include_str!("../../../messages/plan.en.json"),

@@ -34,13 +34,13 @@
 //! resolved, and when the operation ID is the FIFO deduplication ID, which a redrive replaces.
 
 use super::BODIES_NAME;
-use intake::{Body, Broker, Detail, Labels, Likeness, Route};
 use jiff::Timestamp;
 use lifecycle::Gate;
 use serde::Serialize;
 use serde_json::Value;
 use std::io;
 use std::ops::Not;
+use triage::{Body, Broker, Detail, Labels, Likeness, Route};
 
 #[derive(Serialize)]
 pub(super) struct Manifest<'a> {

@@ -7,11 +7,11 @@ mod manifest;
 
 use super::Report;
 use crate::{Format, Options, write_json};
-use intake::{Analysis, Broker, Cause, Standing};
 use manifest::{Held, Identity, Manifest, Planned};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::io;
+use triage::{Analysis, Broker, Cause, Standing};
 
 /// The script that exports an SQS or RabbitMQ queue and executes a plan.
 pub const SCRIPT: &str = redrive::SCRIPT;
