@@ -9,7 +9,7 @@ const ARCHIVE_REASONS = ['already_done', 'superseded', 'copy', 'expired'];
 /** Longer than any minute of autoplay. */
 const MINUTE_MS = 10_000;
 
-/** A step of a link: see `crates/labs/incident/src/link.rs`. */
+/** A step of a link: see `crates/labs/incident/src/play/link.rs`. */
 function parse(step: string): { letter: string; keys: string[]; number: number; rate: string } {
   const [keys = '', number, rate = ''] = step.slice(1).split('-');
   return { letter: step.charAt(0), keys: keys.split('_'), number: Number(number), rate };

@@ -1,4 +1,4 @@
-// Appends each test's duration to the file that `cargo xtask ci` names (crates/xtask/src/durations.rs).
+// Appends each test's duration to the file that `cargo xtask ci` names (crates/xtask/src/testing/durations.rs).
 import { appendFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestResult } from '@playwright/test/reporter';
 

@@ -1,4 +1,4 @@
-// Lists the failed tests in the file that `cargo xtask ci` names, for its report and for `--failed` (crates/xtask/src/rerun.rs).
+// Lists the failed tests in the file that `cargo xtask ci` names, for its report and for `--failed` (crates/xtask/src/ci/rerun.rs).
 import { writeFileSync } from 'node:fs';
 import type { FullConfig, FullResult, Reporter, Suite, TestCase } from '@playwright/test/reporter';
 import { nameOf } from './duration-reporter.ts';

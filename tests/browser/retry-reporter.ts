@@ -1,4 +1,4 @@
-// Lists the retried tests in the output folder, for CI's final table (crates/xtask/src/retries.rs).
+// Lists the retried tests in the output folder, for CI's final table (crates/xtask/src/testing/retries.rs).
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { FullConfig, Reporter, Suite, TestCase } from '@playwright/test/reporter';

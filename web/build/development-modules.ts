@@ -11,7 +11,7 @@ export type Status = 'compiling' | 'failed' | 'ready';
 
 type Row = [release: string, substitute: string, status: Status];
 
-/** `crates/xtask/src/development.rs` writes this table. A module that it does not list is ready, under its own name. */
+/** `crates/xtask/src/build/development.rs` writes this table. A module that it does not list is ready, under its own name. */
 function rowOf(name: string): Row {
   const file = `${moduleFolder}/status.txt`;
   const rows = (existsSync(file) ? readFileSync(file, 'utf8') : '').split('\n').map((line) => line.split(' ') as Row);

@@ -44,7 +44,7 @@ mod tests {
         let manifest = std::fs::read_to_string(root().join("Cargo.toml")).unwrap();
         let members = manifest.split_once("\nmembers = [").unwrap().1.split_once(']').unwrap().0;
         assert!(!members.contains(['*', '?']), "a wildcard fails if the checkout's path has square brackets");
-        for package in crate::layers::crates().unwrap() {
+        for package in crate::lint::layers::crates().unwrap() {
             let member = format!("\"{}\"", package.folder);
             assert!(members.contains(&member), "add {member} to `members`");
         }

@@ -1,6 +1,6 @@
 //! The error type of xtask: what failed, and what to do next.
 
-use crate::test::READ;
+use crate::testing::test::READ;
 use std::fmt;
 
 /// An error message for the terminal, with a suggested next step.

@@ -1,56 +1,32 @@
 //! The project's task runner: `cargo xtask COMMAND`.
 
+// What every command uses.
 mod checkout;
 mod failure;
-mod process;
-mod remarks;
-mod progress;
-mod stamp;
-mod setup;
-mod system_packages;
-mod prerequisites;
-mod browsers;
-mod playwright;
-mod retries;
-mod durations;
-mod gate;
-mod rerun;
-mod scope;
-mod python;
-mod conda;
-mod brokers;
-mod wasm_opt;
-mod modules;
-mod development;
-mod build;
-mod serve;
 mod files;
-mod folder_map;
-mod layers;
-mod tidy;
-mod types;
-mod uncompiled;
-mod moved;
-mod check;
-mod conformance;
-mod suites;
-mod test;
-mod dist;
-mod bench;
-mod commands;
-mod stages;
-mod specs;
-mod labs;
-mod changes;
-mod ci;
+mod process;
+mod progress;
+mod remarks;
 
+// The commands, from a new clone to CI.
+mod install;
+mod build;
+mod lint;
+mod testing;
+mod ci;
+mod folder_map;
+
+use build::{dist, modules, serve, types};
 use checkout::root;
+use ci::stages;
 use failure::{Failure, Outcome};
+use install::{prerequisites, python};
 use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::{Mutex, PoisonError};
 use std::thread;
+use testing::{bench, commands, conformance, playwright};
 
 const USAGE: &str = "\
 usage: cargo xtask COMMAND

@@ -1,7 +1,7 @@
 //! The incident drills as exercises: a code names a variant and the actions that pass it.
 //!
 //! The form is `dlq1.DRILL.VERSION.STEPS.VARIANT.CHECKSUM`, with the drill's version, 1 or 2. `STEPS` are those of the run's
-//! link, without overwritten statements, and shortened as `crates/labs/incident/src/code_steps.rs` describes.
+//! link, without overwritten statements, and shortened as `crates/labs/incident/src/play/code_steps.rs` describes.
 
 use crate::code::{Code, Graded};
 use crate::level::Submission;

@@ -23,84 +23,39 @@
 
 #![forbid(unsafe_code)]
 
-// What happened before the alert.
-mod variant;
-mod scenario;
-mod dice;
-mod design;
-mod compose;
-
-// What the learner does, and what follows.
-mod group;
-mod action;
-mod step;
-mod link;
-mod world;
-mod perform;
-mod remediation;
-mod redrive;
-mod canary;
-mod basis;
-mod evidence;
-
-// What the learner sees.
-mod vocabulary;
-mod records;
-mod log;
-mod console;
-mod selection;
-mod channel;
-mod timeline;
-mod task;
-mod failures;
-mod screen;
-
-// The result.
-mod finding;
-mod outcome;
-mod advice;
-mod conduct;
-mod truth;
-mod fate;
-mod report_gap;
-mod shortfall;
-mod mistake;
-mod second_chance;
-mod causes;
-mod debrief;
-mod reference;
-mod run;
-mod export;
-mod code_steps;
+mod generate;
+mod play;
+mod show;
+mod grade;
 
 mod version_1;
 
 #[cfg(test)]
 mod tests;
 
-pub use action::{Action, ArchiveReason, Claim, Durations, HoldCause, Order, Refusal};
-pub use advice::Advice;
-pub use basis::Basis;
-pub use channel::{Post, Topic};
-pub use conduct::Remark;
-pub use console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};
-pub use debrief::{Comparison, Debrief, HarmExample, Score};
-pub use design::Complication;
-pub use evidence::ProviderAnswer;
-pub use export::{TriageExport, TriageFile, TriageFileKind};
-pub use finding::{Finding, FindingCase, FindingKind};
-pub use group::{GroupKey, Split};
-pub use log::{Level, LogLine};
-pub use outcome::{Criteria, Tally};
-pub use records::{MessageView, Row};
-pub use reference::Strategy;
-pub use run::Run;
-pub use scenario::Status;
-pub use screen::{Brief, Dots, Screen};
-pub use selection::{GateCount, Query, Selection};
-pub use step::{Effect, Step};
-pub use task::Task;
-pub use timeline::{Entry, TimelineEvent};
-pub use truth::{Remainder, Truth};
-pub use variant::{DRILLS, DrillId, VERSION_1_DRILLS, Variant};
-pub use world::Place;
+pub use generate::design::Complication;
+pub use generate::scenario::Status;
+pub use generate::variant::{DRILLS, DrillId, VERSION_1_DRILLS, Variant};
+pub use grade::advice::Advice;
+pub use grade::conduct::Remark;
+pub use grade::debrief::{Comparison, Debrief, HarmExample, Score};
+pub use grade::finding::{Finding, FindingCase, FindingKind};
+pub use grade::outcome::{Criteria, Tally};
+pub use grade::reference::Strategy;
+pub use grade::truth::{Remainder, Truth};
+pub use play::action::{Action, ArchiveReason, Claim, Durations, HoldCause, Order, Refusal};
+pub use play::basis::Basis;
+pub use play::evidence::ProviderAnswer;
+pub use play::group::{GroupKey, Split};
+pub use play::run::Run;
+pub use play::step::{Effect, Step};
+pub use play::world::Place;
+pub use show::channel::{Post, Topic};
+pub use show::console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};
+pub use show::export::{TriageExport, TriageFile, TriageFileKind};
+pub use show::log::{Level, LogLine};
+pub use show::records::{MessageView, Row};
+pub use show::screen::{Brief, Dots, Screen};
+pub use show::selection::{GateCount, Query, Selection};
+pub use show::task::Task;
+pub use show::timeline::{Entry, TimelineEvent};

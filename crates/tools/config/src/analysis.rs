@@ -1,6 +1,6 @@
 //! The result of [`analyze`](crate::analyze()). Durations are in milliseconds.
 
-use crate::snapshot::Snapshot;
+use crate::fixes::snapshot::Snapshot;
 use crate::{Caveat, Error, Fix, Location, Margins, Rule, SettingId, Severity, Step, Text};
 use serde::Serialize;
 

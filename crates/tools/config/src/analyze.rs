@@ -1,24 +1,25 @@
 //! The entry point: decodes the inputs, passes them to their readers, and checks every queue.
 
-use crate::autofix::check_and_verify;
-use crate::aws::{HandlerIndex, SharedDlqs};
-use crate::checker::Checker;
+use crate::check::checker::Checker;
+use crate::check::order::Searches;
+use crate::check::unknowns;
 use crate::error::SyntaxError;
-use crate::filter::Samples;
-use crate::layout::{Layout, Role};
-use crate::order::Searches;
-use crate::pattern::{RegexEngine, builtin_engine};
-use crate::program;
+use crate::fixes::autofix::check_and_verify;
+use crate::fixes::snapshot::Snapshot;
+use crate::input::layout::{Layout, Role};
+use crate::input::relevance::{FileType, mentions_job_options, names_queue_system};
+use crate::input::source::{SourceFile, Sources};
+use crate::input::{answers, scoped_answers, units};
+use crate::model::caveat;
+use crate::parse::program;
+use crate::readers::aws::{HandlerIndex, SharedDlqs};
+use crate::readers::pattern::{RegexEngine, builtin_engine};
 use crate::readers::{
     Context, Reader, Scope, detect, find_shared_dlqs, is_application, missing_includes, unused_variable_files,
 };
-use crate::relevance::{FileType, mentions_job_options, names_queue_system};
-use crate::snapshot::Snapshot;
-use crate::source::{SourceFile, Sources};
-use crate::{
-    Analysis, Answers, Baseline, Bounds, Error, ErrorKind, Input, Rule, Severity, answers, caveat, filter,
-    is_candidate, scoped_answers, units, unknowns,
-};
+use crate::suppress::filter;
+use crate::suppress::filter::Samples;
+use crate::{Analysis, Answers, Baseline, Bounds, Error, ErrorKind, Input, Rule, Severity, is_candidate};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -183,7 +184,9 @@ impl<'a> Engine<'a> {
         };
         let mut deferred = BTreeMap::new();
         for file in sources.files() {
-            if self.options.discovered.contains(&file.name) && crate::relevance::is_generator(&file.name) {
+            if self.options.discovered.contains(&file.name)
+                && crate::input::relevance::is_generator(&file.name)
+            {
                 analysis.errors.extend((!is_test).then(|| Error::new(ErrorKind::UnreadQueue, &file.name)));
                 continue;
             }

@@ -1,6 +1,6 @@
 //! Why an input could not be checked.
 
-use crate::source::SourceFile;
+use crate::input::source::SourceFile;
 use serde::{Serialize, Serializer};
 use std::fmt;
 

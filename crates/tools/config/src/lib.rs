@@ -13,10 +13,10 @@
 //!
 //! - **Readers describe, rules decide.** A reader (`readers/`) turns files into one model per queue and consumer, and writes
 //!   fixes in its own syntax. A rule (`rules/`) has the check, severity, choice of fix and text.
-//! - **Two layers of search.** `order.rs` explores the orders of events without durations. `replay.rs` finds thresholds by
+//! - **Two layers of search.** `check/order.rs` explores the orders of events without durations. `check/replay.rs` finds thresholds by
 //!   bisection. Closed-form formulas are used only to test it.
 //! - **Unknown is not the default.** A value that is defined elsewhere raises a question, unless all sampled values agree.
-//! - **Fixes are verified.** A fix is safe only if `risk.rs` finds no reason against it, and checking its result shows no new finding
+//! - **Fixes are verified.** A fix is safe only if `fixes/risk.rs` finds no reason against it, and checking its result shows no new finding
 //!   and no change to another queue.
 //! - **Clean is relative** to the assumptions in [`Options`].
 
@@ -24,55 +24,22 @@
 
 mod analyze;
 mod analysis;
-mod caveat;
-mod collect;
 mod error;
-mod source;
-mod setting;
-mod relevance;
-mod declaration;
-mod layout;
-mod references;
-mod units;
-mod answers;
-mod scoped_answers;
-mod filter;
-mod directives;
-mod baseline;
-
-mod json;
-mod yaml;
-mod properties;
-mod hcl;
-mod expression;
-mod program;
-mod pattern;
-
-mod readers;
-mod aws;
-mod fact;
-mod model;
-mod edit;
-mod parking;
-mod spelling;
-
-mod rules;
-mod checker;
-mod fix;
-mod stale_comments;
-mod rewrite;
-mod risk;
-mod snapshot;
-mod trial;
-mod autofix;
-mod bounds;
-mod order;
-mod replay;
-mod unknowns;
+mod collect;
 mod link;
 
-use bounds::Bounds;
-use fact::Answers;
+// The steps of an analysis, in order.
+mod input;
+mod parse;
+mod readers;
+mod model;
+mod rules;
+mod check;
+mod suppress;
+mod fixes;
+
+use check::bounds::Bounds;
+use model::fact::Answers;
 use syntax::tree;
 
 pub use analysis::{
@@ -80,20 +47,20 @@ pub use analysis::{
     OpenQuestion, Origin, QueueReport, QueueStatus,
 };
 pub use analyze::{Options, analyze, analyze_with_regex};
-pub use autofix::{Fixed, apply_fixes, apply_fixes_with_regex};
-pub use baseline::Baseline;
-pub use caveat::Caveat;
+pub use check::order::{Event, Step};
+pub use check::replay::Margins;
 pub use error::{Error, ErrorKind};
-pub use fix::{Applicability, FileChange, Fix, TextEdit};
-pub use layout::is_test_path;
+pub use fixes::autofix::{Fixed, apply_fixes, apply_fixes_with_regex};
+pub use fixes::fix::{Applicability, FileChange, Fix, TextEdit};
+pub use fixes::rewrite::FixedFile;
+pub use input::layout::is_test_path;
+pub use input::references::referenced_files;
+pub use input::relevance::{has_template_extension, is_candidate, is_relevant, names_queue_system};
+pub use input::source::{Location, MAX_FILE_SIZE, MAX_PLAN_SIZE, size_limit};
 pub use link::text_of;
-pub use order::{Event, Step};
-pub use pattern::{RegexEngine, RegexMatcher};
-pub use references::referenced_files;
-pub use relevance::{has_template_extension, is_candidate, is_relevant, names_queue_system};
-pub use replay::Margins;
-pub use rewrite::FixedFile;
+pub use model::caveat::Caveat;
+pub use model::setting::SettingId;
+pub use readers::pattern::{RegexEngine, RegexMatcher};
 pub use rules::{Example, Harm, Rule, Severity, Text};
 pub use scanner::Input;
-pub use setting::SettingId;
-pub use source::{Location, MAX_FILE_SIZE, MAX_PLAN_SIZE, size_limit};
+pub use suppress::baseline::Baseline;

@@ -3,7 +3,7 @@
 //! `1.settings.l60~t300~n5` is a 60 s visibility timeout, a 300 s function timeout and 5 attempts. Omitted settings are defaults.
 
 use crate::analysis::{ConfigValue, Origin};
-use crate::setting::SettingId;
+use crate::model::setting::SettingId;
 use std::fmt::Write as _;
 
 /// The prefix of every link.

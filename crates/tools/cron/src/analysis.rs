@@ -1,8 +1,8 @@
 //! The result of an analysis.
 
-use crate::hand::Shift;
-use crate::plan::Plan;
 use crate::project::Project;
+use crate::reschedule::hand::Shift;
+use crate::reschedule::plan::Plan;
 use crate::{
     Acceptance, Clocks, ConcurrencyPolicy, Crontab, Diagnostic, Error, Grip, Held, Lane, Mend, Pair,
     Recurrence, RunTime, Spread, System, Week, WeekView,

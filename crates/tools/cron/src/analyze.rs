@@ -1,16 +1,16 @@
 //! The entry point: reads the inputs, computes their week and proposes moves.
 
-use crate::date::{DAY, civil_date, monday};
-use crate::other_weeks::report_other_weeks;
-use crate::plan::Plan;
+use crate::lint::other_weeks::report_other_weeks;
+use crate::lint::verdict::may_suit_another_scheduler;
+use crate::load::date::{DAY, civil_date, monday};
+use crate::load::slot::{Slot, slots, zone_names};
+use crate::load::upcoming::{DAY_SECONDS, Upcoming};
+use crate::load::week::FIRST_DAYS;
+use crate::load::zone::is_capitalized;
+use crate::parse::times::Times;
 use crate::readers::{ReadOptions, UnitFiles};
-use crate::slot::{Slot, slots, zone_names};
-use crate::spread::Rewrite;
-use crate::times::Times;
-use crate::upcoming::{DAY_SECONDS, Upcoming};
-use crate::verdict::may_suit_another_scheduler;
-use crate::week::FIRST_DAYS;
-use crate::zone::is_capitalized;
+use crate::reschedule::plan::Plan;
+use crate::reschedule::spread::Rewrite;
 use crate::{
     Analysis, ClockChange, Clocks, Crontab, Diagnostic, Error, File, Job, MendCode, Options, Peak, Proposal,
     Recurrence, Refusal, System, Week, Zone, ZoneLookup,

@@ -1,6 +1,6 @@
 //! The options of an analysis.
 
-use crate::cron::Cron;
+use crate::lint::acceptance::Cron;
 use crate::project::Project;
 use serde::Deserialize;
 

@@ -1,8 +1,9 @@
 //! The development server's three wasm modules, which stand in for the release modules and compile much sooner.
 
+use crate::build::modules;
 use crate::failure::{Failure, Outcome};
 use crate::progress::step;
-use crate::{modules, target};
+use crate::target;
 use std::fmt::Write as _;
 
 /// A file of `crates/bindings/modules`, compiled without optimization.

@@ -3,7 +3,7 @@
 use crate::failure::{Failure, Outcome};
 use crate::files::remove_folder;
 use crate::process::{cargo, output, program, run};
-use crate::test::COMPILE;
+use crate::testing::test::COMPILE;
 use crate::{build, root, say, target};
 use sha2::{Digest, Sha256};
 use std::fmt::Write as _;

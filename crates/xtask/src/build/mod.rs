@@ -1,10 +1,21 @@
 //! Builds the release artifacts: the static site, the single-file bundles and the npm package.
 
+pub(crate) mod stamp;
+pub(crate) mod modules;
+pub(crate) mod wasm_opt;
+pub(crate) mod development;
+pub(crate) mod serve;
+pub(crate) mod types;
+pub(crate) mod dist;
+
+use crate::ci::changes;
 use crate::failure::{Failure, Outcome};
+use crate::install::python;
 use crate::process::{npm, npm_tool, output, program, run, run_quietly};
 use crate::progress::{reporting_steps, step};
-use crate::stamp::Stamp;
-use crate::{changes, modules, python, root, say, suites, target};
+use crate::testing::suites;
+use crate::{root, say, target};
+use stamp::Stamp;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 

@@ -1,11 +1,13 @@
 //! Builds the core's WebAssembly modules and their JavaScript glue.
 
+use crate::build::stamp::Stamp;
+use crate::build::{development, wasm_opt};
+use crate::ci::{changes, labs, scope};
 use crate::failure::{Failure, Outcome};
+use crate::install::setup::{self, WASM};
 use crate::process::{cargo, program, run};
 use crate::progress::step;
-use crate::setup::{self, WASM};
-use crate::stamp::Stamp;
-use crate::{changes, concurrently, development, for_each_parallel, labs, root, scope, target, wasm_opt};
+use crate::{concurrently, for_each_parallel, root, target};
 use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -224,7 +226,7 @@ fn finish(name: &str) -> Outcome {
     let module = compiled(SHIPPED, name);
     // These files determine how the glue is generated and the module is optimized, so they are part of the cache key.
     let made_by =
-        ["crates/glue/src/main.rs", "crates/xtask/src/modules.rs", "Cargo.lock", "package-lock.json"]
+        ["crates/glue/src/main.rs", "crates/xtask/src/build/modules.rs", "Cargo.lock", "package-lock.json"]
             .map(|file| root().join(file));
     let sources: Vec<&Path> = [&module].into_iter().chain(&made_by).map(PathBuf::as_path).collect();
     let stamp = Stamp::of(name, &sources)?;

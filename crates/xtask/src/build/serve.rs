@@ -1,10 +1,12 @@
 //! Serves the lab locally, with Vite's development server or as a preview of the release build.
 
-use crate::development::{LATER, MAIN_LAB, Module, write_status};
+use crate::build::development::{LATER, MAIN_LAB, Module, write_status};
+use crate::build::modules;
 use crate::failure::{Failure, Outcome};
+use crate::install::setup;
 use crate::process::program;
 use crate::progress::reporting_steps;
-use crate::{build, modules, root, run_concurrently, say, setup};
+use crate::{build, root, run_concurrently, say};
 use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::process::{Child, Stdio};

@@ -1,7 +1,8 @@
 //! Runs Binaryen's `wasm-opt`. The native build is three times as fast as the npm one, and equal versions give identical output.
 
+use crate::install::conda;
 use crate::process::{find, npm_tool, program};
-use crate::{conda, remarks, target};
+use crate::{remarks, target};
 use std::path::PathBuf;
 use std::process::Command;
 use std::sync::LazyLock;
@@ -45,6 +46,6 @@ mod tests {
     #[test]
     fn the_native_version_is_that_of_the_npm_package() {
         let version = PACKAGE.split_once('=').unwrap().1;
-        assert!(include_str!("../package.json").contains(&format!(r#""binaryen": "{version}.0.0""#)));
+        assert!(include_str!("../../package.json").contains(&format!(r#""binaryen": "{version}.0.0""#)));
     }
 }

@@ -1,9 +1,10 @@
 //! Maps changed files to the CI stages that they can affect.
 
+use crate::ci::stages::Lane;
+use crate::ci::{labs, specs, stages};
 use crate::failure::Outcome;
+use crate::lint::layers;
 use crate::process::{output, program};
-use crate::stages::Lane;
-use crate::{labs, layers, specs, stages};
 
 const PAGE_SOURCE: &str = "lint types site manual";
 /// Every stage that opens the page, and the static checks of its TypeScript.
@@ -151,8 +152,8 @@ fn affected(path: &str) -> Option<Vec<&'static str>> {
 #[cfg(test)]
 mod tests {
     use super::{RULES, crates, layers, page_tests, stages};
+    use crate::ci::stages::names;
     use crate::root;
-    use crate::stages::names;
 
     fn owned(paths: &[&str]) -> Vec<String> {
         paths.iter().map(ToString::to_string).collect()
@@ -169,7 +170,7 @@ mod tests {
             "crates/base/machine/src/link.rs",
             "crates/labs/lifecycle/src/gates.rs",
             "crates/tools/triage/Cargo.toml",
-            "crates/xtask/src/ci.rs",
+            "crates/xtask/src/ci/mod.rs",
             "new-folder/file.md",
             "rust-toolchain.toml",
         ] {

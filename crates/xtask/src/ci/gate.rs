@@ -39,7 +39,7 @@ impl Marked {
 #[cfg(test)]
 mod tests {
     use super::{BROKER_TESTS, PAGE_TESTS, STAGES};
-    use crate::stages::{self, CHECKS, QUICK};
+    use crate::ci::stages::{self, CHECKS, QUICK};
 
     #[test]
     fn the_gate_fails_without_marked_tests_and_above_its_limit() {

@@ -1,6 +1,6 @@
 //! The groups of labs that share code, and the tests that a change inside one group needs.
 
-use crate::layers::crate_of;
+use crate::lint::layers::crate_of;
 
 pub(crate) struct Group {
     /// Folders of `web/src`.

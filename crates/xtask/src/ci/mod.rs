@@ -1,14 +1,21 @@
 //! `cargo xtask ci`: runs stages after the builds that they need, and reports how long each took.
 
+pub(crate) mod stages;
+pub(crate) mod gate;
+pub(crate) mod scope;
+pub(crate) mod rerun;
+pub(crate) mod changes;
+pub(crate) mod labs;
+pub(crate) mod specs;
+
 use crate::failure::{Failure, Outcome};
+use crate::install::{prerequisites, setup};
 use crate::progress::Progress;
-use crate::rerun::{self, Failed};
-use crate::scope::{self, Scope};
-use crate::stages::{self, Build, CHECKS, Lane, QUICK, Stage};
-use crate::{
-    changes, concurrently, durations, for_each_parallel, gate, playwright, prerequisites, remarks, retries,
-    say, setup,
-};
+use crate::testing::{durations, playwright, retries};
+use crate::{concurrently, for_each_parallel, remarks, say};
+use rerun::Failed;
+use scope::Scope;
+use stages::{Build, CHECKS, Lane, QUICK, Stage};
 use std::fmt::Write as _;
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};

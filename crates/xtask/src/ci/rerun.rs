@@ -2,11 +2,11 @@
 //!
 //! Each line of the record is a key, a tab and a value: `gate`, `pages PATTERN`, `stage NAME`, or `test NAME` below its stage.
 
+use crate::ci::scope::Scope;
 use crate::failure::{Failure, Outcome};
 use crate::process::run;
 use crate::root;
-use crate::scope::Scope;
-use crate::test::READ;
+use crate::testing::test::READ;
 use std::path::PathBuf;
 use std::process::Command;
 

@@ -1,12 +1,12 @@
 //! Which of its tests each stage runs in this command.
 
-use crate::rerun::Failed;
+use crate::ci::rerun::Failed;
 use std::sync::OnceLock;
 
 /// By default, a stage runs all of its tests.
 #[derive(Default)]
 pub(crate) struct Scope {
-    /// Of the page and broker tests, runs only those that are marked for [the short suite](crate::gate).
+    /// Of the page and broker tests, runs only those that are marked for [the short suite](crate::ci::gate).
     pub(crate) is_gate: bool,
     /// A regular expression for the file or title of the page tests to run.
     pub(crate) pages: Option<String>,

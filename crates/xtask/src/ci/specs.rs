@@ -27,8 +27,8 @@ pub(crate) fn containing(text: &str) -> Outcome<Vec<String>> {
 #[cfg(test)]
 mod tests {
     use super::of_stages;
+    use crate::ci::stages::{ALL, Lane};
     use crate::files::files;
-    use crate::stages::{ALL, Lane};
 
     fn page_stages() -> Vec<&'static str> {
         ALL.iter().filter(|stage| stage.lane == Lane::Pages).map(|stage| stage.name).collect()

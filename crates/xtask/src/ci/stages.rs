@@ -1,7 +1,9 @@
 //! The stages of CI, and the builds that they share.
 
+use crate::build::modules;
 use crate::failure::Outcome;
-use crate::{bench, brokers, build, check, modules, playwright, suites, test};
+use crate::testing::{bench, brokers, playwright, suites, test};
+use crate::{build, lint};
 
 /// A build that stages depend on. It runs at most once per command.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -52,7 +54,7 @@ pub(crate) enum Lane {
     Compiler,
     /// After the builds and compiler stages, one at a time.
     Browser,
-    /// After those, as one job, so that no core waits for a stage's last test. Its tests are in [`crate::specs`], and `run` is
+    /// After those, as one job, so that no core waits for a stage's last test. Its tests are in [`crate::ci::specs`], and `run` is
     /// what it checks besides.
     Pages,
     /// In parallel with the browser stages, because such a stage mostly waits for servers.
@@ -85,14 +87,14 @@ const SITE: &[Build] = &[Build::Native, Build::Site];
 
 /// Every stage. `tests/README.md` says what each covers.
 pub(crate) const ALL: [Stage; 18] = [
-    stage("lint", &[], Lane::Compiler, check::lint),
+    stage("lint", &[], Lane::Compiler, lint::lint),
     stage("vectors", &[], Lane::First, test::vectors),
     stage("embed", &[], Lane::First, playwright::embed),
     stage("native", &[Build::Native], Lane::Compiler, test::native_suites),
     stage("journey", &[Build::Development], Lane::Compiler, test::journey),
     stage("judges", &[Build::Native], Lane::Compiler, test::judges),
     stage("databases", &[Build::Native], Lane::Compiler, test::databases),
-    stage("types", &[Build::Modules], Lane::Compiler, check::types),
+    stage("types", &[Build::Modules], Lane::Compiler, lint::types),
     stage("brokers", &[Build::Native], Lane::Servers, brokers::test),
     pages("site"),
     pages("page"),

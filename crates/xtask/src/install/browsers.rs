@@ -1,8 +1,8 @@
 //! Finds the browsers that the tests drive, and installs Chromium for the end-to-end test if there is none.
 
 use crate::failure::{Failure, Outcome};
+use crate::install::system_packages;
 use crate::process::{find, npm_tool, program, run};
-use crate::system_packages;
 use crate::{say, target};
 use std::path::{Path, PathBuf};
 

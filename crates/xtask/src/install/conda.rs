@@ -1,9 +1,9 @@
 //! Installs programs from conda-forge into the target directory.
 
+use crate::build::stamp::Stamp;
 use crate::failure::Outcome;
 use crate::files::remove_folder;
 use crate::process::{find, program, run};
-use crate::stamp::Stamp;
 use crate::{say, target};
 
 /// Installs a package into the folder `name`. Without micromamba it does nothing.

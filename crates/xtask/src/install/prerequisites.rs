@@ -1,9 +1,12 @@
 //! The programs that `cargo xtask ci` needs, and `cargo xtask setup`, which installs them.
 
-use crate::browsers::{self, Chromium};
+use crate::build::wasm_opt;
 use crate::failure::{Failure, Outcome};
+use crate::install::browsers::{self, Chromium};
+use crate::install::{conda, python, setup, system_packages};
 use crate::process::{find, is_ci, program};
-use crate::{brokers, conda, python, say, setup, system_packages, target, wasm_opt};
+use crate::testing::brokers;
+use crate::{say, target};
 use std::path::{Path, PathBuf};
 
 /// A program that is optional on a developer's machine and required in CI.

@@ -1,9 +1,9 @@
 //! The Python environment in target/python, and the lints and type checks that run in it.
 
+use crate::build::stamp::Stamp;
 use crate::failure::Outcome;
 use crate::files::{files, remove_folder};
 use crate::process::{program, run};
-use crate::stamp::Stamp;
 use crate::{root, say, target};
 use std::path::PathBuf;
 use std::process::Command;

@@ -1,8 +1,8 @@
 //! Installs the basic build requirements: the wasm target and the locked npm packages.
 
+use crate::build::stamp::Stamp;
 use crate::failure::{Failure, Outcome};
 use crate::process::{find, npm, output, program, run};
-use crate::stamp::Stamp;
 use crate::{root, say};
 use std::path::Path;
 

@@ -103,7 +103,7 @@ mod tests {
             ("crates/labs/new", "[dependencies.cron]\nworkspace = true"),
             (
                 "crates/labs/new",
-                "[dependencies]\nother = { path = \"../../tools/cron\", package = \"cron\" }",
+                "[dependencies]\nother = { path = \"../../../tools/cron\", package = \"cron\" }",
             ),
             ("crates/tools/new", "[build-dependencies]\ndlq-lab.workspace = true"),
         ] {

@@ -1,9 +1,14 @@
 //! The static checks: formatting, lints, tidy rules, layers and types.
 
+pub(crate) mod tidy;
+pub(crate) mod layers;
+
+use crate::build::types;
 use crate::failure::Outcome;
+use crate::install::python;
+use crate::install::setup::WASM;
 use crate::process::{cargo, npm_tool, run};
-use crate::setup::WASM;
-use crate::{layers, python, run_in_order, say, tidy, types};
+use crate::{run_in_order, say};
 
 /// Runs the linters, fastest first, and stops at the first failure.
 pub(crate) fn lint() -> Outcome {

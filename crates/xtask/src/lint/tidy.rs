@@ -2,7 +2,7 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::files::{files, first_line};
-use crate::layers::crate_of;
+use crate::lint::layers::crate_of;
 use crate::{root, say};
 use regex_lite::Regex;
 use std::sync::LazyLock;
@@ -131,7 +131,7 @@ pub(crate) fn tidy() -> Outcome {
     }
     Err(Failure::new(
         format!("tidy rules\n  {}", violations.join("\n  ")),
-        "Fix each violation, or change the rule and its reason in crates/xtask/src/tidy.rs and ARCHITECTURE.md.",
+        "Fix each violation, or change the rule and its reason in crates/xtask/src/lint/tidy.rs and ARCHITECTURE.md.",
     ))
 }
 
@@ -197,7 +197,7 @@ mod tests {
             ("crates/bindings/src/lib.rs", "use wasm_bindgen::prelude::*;"),
             ("crates/base/canonical/src/number.rs", "let value: f64 = token.parse().ok()?;"),
             ("crates/labs/view3d/src/canvas.rs", "use web_sys::HtmlCanvasElement;"),
-            ("crates/xtask/src/stamp.rs", "std::fs::read(source)"),
+            ("crates/xtask/src/build/stamp.rs", "std::fs::read(source)"),
             ("web/src/ui/text/th.ts", "'ประตู'"),
             ("web/src/labs/model-checker/words.th.ts", "'ประตู'"),
             ("web/src/labs/lifecycle/lifecycle-lab.ts", "// Press redrive when state === 'HELD'"),

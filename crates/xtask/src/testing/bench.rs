@@ -1,8 +1,10 @@
 //! Runs the benchmarks and the fuzzer. Benchmarks assert their results, and print speeds as ratios measured in the same run.
 
+use crate::ci::scope;
 use crate::failure::Outcome;
 use crate::process::{cargo, output, run};
-use crate::{build, playwright, say, scope, test};
+use crate::testing::{playwright, test};
+use crate::{build, say};
 use std::process::Command;
 
 const BENCHES: [&str; 5] =

@@ -1,8 +1,11 @@
 //! The brokers that the redrive script is tested against: moto for SQS, and `RabbitMQ` 4.
 
+use crate::ci::{gate, rerun, scope};
 use crate::failure::{self, Outcome};
+use crate::install::{conda, python};
 use crate::process::{is_ci, output};
-use crate::{conda, durations, gate, python, rerun, root, scope, target};
+use crate::testing::durations;
+use crate::{root, target};
 use std::path::PathBuf;
 use std::process::Command;
 

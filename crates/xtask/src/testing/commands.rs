@@ -1,8 +1,9 @@
 //! Runs the broker commands that the triage page prints against the real client programs, and records what arrived.
 
 use crate::failure::Outcome;
+use crate::install::python;
 use crate::process::{cargo, program, run};
-use crate::{python, say, target};
+use crate::{say, target};
 
 /// Regenerates `tests/triage/commands/arrivals.json`. The README in that folder lists what each program needs.
 pub(crate) fn commands() -> Outcome {

@@ -1,12 +1,15 @@
 //! Runs the browser tests.
 
-use crate::browsers::{self, Chromium};
+use crate::build::serve::free_port;
+use crate::ci::scope::{self, Scope};
+use crate::ci::{gate, rerun, specs};
 use crate::failure::{self, Failure, Outcome};
+use crate::install::browsers::{self, Chromium};
+use crate::install::{prerequisites, python};
 use crate::process::{is_ci, npm_tool, output, run};
-use crate::scope::{self, Scope};
-use crate::serve::free_port;
-use crate::test::READ;
-use crate::{build, durations, gate, prerequisites, python, rerun, root, say, specs};
+use crate::testing::durations;
+use crate::testing::test::READ;
+use crate::{build, root, say};
 use std::hint;
 use std::num::NonZero;
 use std::path::PathBuf;

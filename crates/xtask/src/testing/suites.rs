@@ -1,9 +1,11 @@
 //! Runs the native test programs concurrently; `cargo test` runs one after another.
 
+use crate::check_each_parallel;
+use crate::ci::scope;
 use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, output, program};
-use crate::test::{COMPILE, READ};
-use crate::{check_each_parallel, durations, moved, scope, uncompiled};
+use crate::testing::test::{COMPILE, READ};
+use crate::testing::{durations, moved, uncompiled};
 use regex_lite::Regex;
 use std::path::Path;
 use std::process::Command;
@@ -11,7 +13,7 @@ use std::sync::OnceLock;
 use std::time::Instant;
 
 /// The tests that [`slow`] runs.
-const SLOW_TESTS: &str = include_str!("../slow-tests.txt");
+const SLOW_TESTS: &str = include_str!("../../slow-tests.txt");
 
 /// The program with the CLI's tests.
 const CLI: &str = "cli/cli";
@@ -20,7 +22,7 @@ const CLI: &str = "cli/cli";
 const LONGEST_SUITES: [&str; 5] =
     [CLI, "incident/incident", "codecheck/codecheck", "triage/triage", "exercises/exercises"];
 
-const UPDATE: &str = "Update crates/xtask/src/suites.rs.";
+const UPDATE: &str = "Update crates/xtask/src/testing/suites.rs.";
 
 #[derive(PartialEq, Debug)]
 enum Suite {

@@ -1,12 +1,14 @@
 //! The test stages that run Cargo: native tests, comparisons with other programs, and wasm tests.
 
-use crate::browsers::{self, Chromium};
+use crate::build::{development, modules};
+use crate::ci::scope;
 use crate::failure::{self, Outcome};
+use crate::install::browsers::{self, Chromium};
+use crate::install::{prerequisites, python, setup};
+use crate::lint::tidy;
 use crate::process::{cargo, run};
-use crate::{
-    concurrently, development, modules, playwright, prerequisites, python, remarks, say, scope, setup,
-    suites, tidy,
-};
+use crate::testing::{playwright, suites};
+use crate::{concurrently, remarks, say};
 use std::path::Path;
 use std::process::Command;
 

@@ -2,13 +2,13 @@
 //!
 //! Types, errors, sizes and deploy times are drawn independently of the roles, so that only the evidence tells groups apart.
 
-use crate::design::{Complication, Design, Role};
-use crate::dice::Dice;
-use crate::scenario::{
+use crate::generate::design::{Complication, Design, Role};
+use crate::generate::dice::Dice;
+use crate::generate::scenario::{
     ALERT, Cohort, ErrorId, Failure, GATEWAY_TIMEOUT, Hidden, Message, Minute, OUTAGE, READ_TIMEOUT,
     ROLLBACK_ERROR, Release, Scenario, Status, TRAFFIC_MINUTES, sequence,
 };
-use crate::variant::Variant;
+use crate::generate::variant::Variant;
 use std::ops::RangeInclusive;
 
 const SHORT_TTL: u32 = 3 * 60;

@@ -1,7 +1,7 @@
 //! The drills of version 2, as data: the groups of messages that each can have, their sizes, and further complications.
 
-use crate::dice::Dice;
-use crate::variant::DrillId;
+use crate::generate::dice::Dice;
+use crate::generate::variant::DrillId;
 use serde::Serialize;
 use std::ops::RangeInclusive;
 

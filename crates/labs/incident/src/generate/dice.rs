@@ -1,7 +1,7 @@
 //! A variant's random draws.
 
-use crate::action::count;
-use crate::variant::Variant;
+use crate::generate::variant::Variant;
+use crate::play::action::count;
 use machine::rng::{Chance, Purpose, below, upper};
 use std::ops::RangeInclusive;
 

@@ -1,7 +1,7 @@
 //! The fixed facts of a variant: its messages, deploys and provider, and the truth that the learner cannot see.
 
-use crate::design::{Complication, Rules, VERSION_1};
-use crate::variant::Variant;
+use crate::generate::design::{Complication, Rules, VERSION_1};
+use crate::generate::variant::Variant;
 use serde::Serialize;
 use std::ops::RangeInclusive;
 

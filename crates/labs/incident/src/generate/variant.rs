@@ -1,7 +1,7 @@
 //! The drills, and the seeded variants of each.
 
-use crate::design::Complication;
-use crate::scenario::Scenario;
+use crate::generate::design::Complication;
+use crate::generate::scenario::Scenario;
 use serde::Serialize;
 use std::fmt;
 
@@ -115,14 +115,14 @@ impl Variant {
 
     fn complications(self) -> Vec<Complication> {
         match self.drill.design() {
-            Some(design) => design.draw(&mut crate::dice::Dice::new(self)).1,
+            Some(design) => design.draw(&mut crate::generate::dice::Dice::new(self)).1,
             None => crate::version_1::generate::complications_of(self),
         }
     }
 
     pub(crate) fn scenario(self) -> Scenario {
         match self.drill.design() {
-            Some(design) => crate::compose::scenario(self, design),
+            Some(design) => crate::generate::compose::scenario(self, design),
             None => crate::version_1::generate::scenario(self),
         }
     }

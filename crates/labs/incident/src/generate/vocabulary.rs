@@ -1,7 +1,7 @@
 //! The names in each drill's invented system: message types, errors and services.
 
-use crate::scenario::Scenario;
-use crate::variant::DrillId;
+use crate::generate::scenario::Scenario;
+use crate::generate::variant::DrillId;
 
 pub(crate) struct Kind {
     pub(crate) name: &'static str,

@@ -1,10 +1,10 @@
 //! What the learner should have done about an operation: the evidence that was missing, then the response that the truth calls for.
 
-use crate::design::Complication;
-use crate::remediation::Consumer;
-use crate::scenario::{Failure, Status};
-use crate::step::Effect;
-use crate::world::{Place, World};
+use crate::generate::design::Complication;
+use crate::generate::scenario::{Failure, Status};
+use crate::play::remediation::Consumer;
+use crate::play::step::Effect;
+use crate::play::world::{Place, World};
 use serde::Serialize;
 
 /// A repeat is advised only if the key is kept this much longer, so that there is time to follow the advice.

@@ -1,11 +1,11 @@
 //! Every cause of a failure, and the mistakes that a pass tolerated.
 
-use crate::finding::{FindingKind, Mark, distinct};
-use crate::mistake::{Mistake, MistakeAt};
-use crate::remediation::Consumer;
-use crate::run::Run;
-use crate::scenario::ALERT;
-use crate::second_chance::{Delay, SecondChance, TimeLimit};
+use crate::generate::scenario::ALERT;
+use crate::grade::finding::{FindingKind, Mark, distinct};
+use crate::grade::mistake::{Mistake, MistakeAt};
+use crate::grade::second_chance::{Delay, SecondChance, TimeLimit};
+use crate::play::remediation::Consumer;
+use crate::play::run::Run;
 use serde::Serialize;
 
 /// Something that the learner did, or left too long.

@@ -1,12 +1,12 @@
 //! What the learner should do differently, whatever the result: wrong remedies, ignored warnings and long delays.
 
-use crate::action::count;
-use crate::finding::{FindingKind, REPEATING_FAILURES};
-use crate::remediation::Consumer;
-use crate::run::Run;
-use crate::scenario::{Minute, clock};
-use crate::step::Step;
-use crate::world::{Record, World};
+use crate::generate::scenario::{Minute, clock};
+use crate::grade::finding::{FindingKind, REPEATING_FAILURES};
+use crate::play::action::count;
+use crate::play::remediation::Consumer;
+use crate::play::run::Run;
+use crate::play::step::Step;
+use crate::play::world::{Record, World};
 use serde::Serialize;
 
 /// Waiting this long in total is a delay. A few minutes after each canary stay well below it.

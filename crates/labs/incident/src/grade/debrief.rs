@@ -1,25 +1,25 @@
 //! The debrief: the result beside three other strategies, what caused each harm, and the truth.
 
-use crate::action::count;
-use crate::causes::FailureCause;
-use crate::conduct::Remark;
-use crate::design::Complication;
-use crate::evidence::ProviderAnswer;
-use crate::fate::{Fate, MessageRow};
-use crate::finding::{Finding, FindingKind};
-use crate::log::LogLine;
-use crate::mistake::Mistake;
-use crate::outcome::{Criteria, Tally};
-use crate::records::Row;
-use crate::reference::Strategy;
-use crate::report_gap::ReportGap;
-use crate::run::Run;
-use crate::scenario::{ALERT, LONG_TTL, Status};
-use crate::second_chance::SecondChance;
-use crate::shortfall::Shortfall;
-use crate::timeline::Entry;
-use crate::truth::{Remainder, Truth, remainders, truths};
-use crate::world::{Place, World};
+use crate::generate::design::Complication;
+use crate::generate::scenario::{ALERT, LONG_TTL, Status};
+use crate::grade::causes::FailureCause;
+use crate::grade::conduct::Remark;
+use crate::grade::fate::{Fate, MessageRow};
+use crate::grade::finding::{Finding, FindingKind};
+use crate::grade::mistake::Mistake;
+use crate::grade::outcome::{Criteria, Tally};
+use crate::grade::reference::Strategy;
+use crate::grade::report_gap::ReportGap;
+use crate::grade::second_chance::SecondChance;
+use crate::grade::shortfall::Shortfall;
+use crate::grade::truth::{Remainder, Truth, remainders, truths};
+use crate::play::action::count;
+use crate::play::evidence::ProviderAnswer;
+use crate::play::run::Run;
+use crate::play::world::{Place, World};
+use crate::show::log::LogLine;
+use crate::show::records::Row;
+use crate::show::timeline::Entry;
 use serde::Serialize;
 
 /// How a run went. Compare runs by the minutes to stop and the minutes waited, which delay never improves.

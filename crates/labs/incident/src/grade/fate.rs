@@ -1,9 +1,9 @@
 //! The debrief's table: what was true of each operation, what the learner did with it, and what came of that.
 
-use crate::action::count;
-use crate::finding::FindingKind;
-use crate::scenario::{ALERT, Failure, Status};
-use crate::world::{Place, Record, World};
+use crate::generate::scenario::{ALERT, Failure, Status};
+use crate::grade::finding::FindingKind;
+use crate::play::action::count;
+use crate::play::world::{Place, Record, World};
 use serde::Serialize;
 
 /// What was true before the learner acted. For an agent run, it concerns the last write.

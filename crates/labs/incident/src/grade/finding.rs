@@ -1,12 +1,12 @@
 //! The entries of a debrief: each harm and missed recovery, with the action that caused it.
 
-use crate::action::{ArchiveReason, Claim, count};
-use crate::advice::Advice;
-use crate::basis::Basis;
-use crate::run::Run;
-use crate::scenario::{Minute, Status, clock};
-use crate::step::{Effect, Step};
-use crate::world::World;
+use crate::generate::scenario::{Minute, Status, clock};
+use crate::grade::advice::Advice;
+use crate::play::action::{ArchiveReason, Claim, count};
+use crate::play::basis::Basis;
+use crate::play::run::Run;
+use crate::play::step::{Effect, Step};
+use crate::play::world::World;
 use serde::Serialize;
 
 /// What went wrong, most serious first. `CanaryFailure` and later kinds are only remarks, with no penalty.

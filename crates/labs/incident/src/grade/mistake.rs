@@ -1,13 +1,13 @@
 //! The learner's actions that can count against a pass, each with everything that it did.
 
-use crate::action::count;
-use crate::finding::{FindingCase, FindingKind, Mark, REPEATING_FAILURES, distinct};
-use crate::outcome::Criteria;
-use crate::redrive::CONSOLE_RATE;
-use crate::run::Run;
-use crate::scenario::{ALERT, clock};
-use crate::step::Step;
-use crate::world::World;
+use crate::generate::scenario::{ALERT, clock};
+use crate::grade::finding::{FindingCase, FindingKind, Mark, REPEATING_FAILURES, distinct};
+use crate::grade::outcome::Criteria;
+use crate::play::action::count;
+use crate::play::redrive::CONSOLE_RATE;
+use crate::play::run::Run;
+use crate::play::step::Step;
+use crate::play::world::World;
 use serde::Serialize;
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

@@ -1,9 +1,9 @@
 //! Counts what became of each operation, and decides whether a run passes.
 
-use crate::action::count;
-use crate::finding::{Cause, FindingKind, Mark, distinct};
-use crate::scenario::{ALERT, Status};
-use crate::world::{Place, Record, World};
+use crate::generate::scenario::{ALERT, Status};
+use crate::grade::finding::{Cause, FindingKind, Mark, distinct};
+use crate::play::action::count;
+use crate::play::world::{Place, Record, World};
 use serde::Serialize;
 
 /// Failures later than this many minutes after the alert do not add to the tenth that may be missed, so that letting the

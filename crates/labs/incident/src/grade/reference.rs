@@ -1,13 +1,13 @@
 //! The strategies that a debrief compares with. They read only the [`Console`], as the learner does.
 
-use crate::action::{Action, ArchiveReason, Claim, HoldCause, Order, Refusal};
-use crate::console::{Console, Group};
-use crate::evidence::ProviderAnswer;
-use crate::finding::distinct;
-use crate::group::{GroupKey, Split};
-use crate::run::Run;
-use crate::scenario::Status;
-use crate::variant::Variant;
+use crate::generate::scenario::Status;
+use crate::generate::variant::Variant;
+use crate::grade::finding::distinct;
+use crate::play::action::{Action, ArchiveReason, Claim, HoldCause, Order, Refusal};
+use crate::play::evidence::ProviderAnswer;
+use crate::play::group::{GroupKey, Split};
+use crate::play::run::Run;
+use crate::show::console::{Console, Group};
 use serde::Serialize;
 
 /// The minutes that a key must have left for the reference to rely on it.

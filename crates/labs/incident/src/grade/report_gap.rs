@@ -1,9 +1,9 @@
 //! The calls that the provider's report missed, which only the debrief shows.
 
-use crate::action::count;
-use crate::scenario::{Failure, clock};
-use crate::vocabulary::FALLBACK_ACCOUNT;
-use crate::world::World;
+use crate::generate::scenario::{Failure, clock};
+use crate::generate::vocabulary::FALLBACK_ACCOUNT;
+use crate::play::action::count;
+use crate::play::world::World;
 use serde::Serialize;
 
 /// The calls before the alert that the provider's report does not cover. In one variant, all have the same reason.

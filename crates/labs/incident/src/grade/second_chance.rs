@@ -1,10 +1,10 @@
 //! Where the replay of a failed run starts, so that it can still be passed.
 
-use crate::finding::FindingKind;
-use crate::mistake::{Mistake, MistakeAt};
-use crate::run::Run;
-use crate::step::Step;
-use crate::world::World;
+use crate::grade::finding::FindingKind;
+use crate::grade::mistake::{Mistake, MistakeAt};
+use crate::play::run::Run;
+use crate::play::step::Step;
+use crate::play::world::World;
 use serde::Serialize;
 
 /// The replay that a failed run's debrief offers first.

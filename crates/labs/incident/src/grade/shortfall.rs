@@ -1,8 +1,8 @@
 //! Where the work that was not recovered is, so that the debrief's numbers add up.
 
-use crate::action::count;
-use crate::finding::FindingKind;
-use crate::world::{Place, World};
+use crate::grade::finding::FindingKind;
+use crate::play::action::count;
+use crate::play::world::{Place, World};
 use serde::Serialize;
 
 /// The messages that are left in the DLQ, beside the score's `still_waiting`. The first three add up to the DLQ.

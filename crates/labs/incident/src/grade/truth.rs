@@ -1,9 +1,9 @@
 //! What was hidden in an incident, and what is left of it in the DLQ.
 
-use crate::action::{HoldCause, count};
-use crate::finding::distinct;
-use crate::scenario::Status;
-use crate::world::{Place, World};
+use crate::generate::scenario::Status;
+use crate::grade::finding::distinct;
+use crate::play::action::{HoldCause, count};
+use crate::play::world::{Place, World};
 use serde::Serialize;
 
 /// What was true of the operations of one type and error, before any redrive.
@@ -61,7 +61,8 @@ fn truth(world: &World, cohort: usize) -> Truth {
         let hidden = scenario.messages[operation].hidden;
         if hidden.is_executed {
             truth.executed += 1;
-        } else if hidden.status != Status::Pending || scenario.expires_at(operation) <= crate::scenario::ALERT
+        } else if hidden.status != Status::Pending
+            || scenario.expires_at(operation) <= crate::generate::scenario::ALERT
         {
             truth.unwanted += 1;
         } else {

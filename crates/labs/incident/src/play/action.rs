@@ -1,6 +1,6 @@
 //! What the learner can do, how long it takes, and why it can be refused.
 
-use crate::group::GroupKey;
+use crate::play::group::GroupKey;
 use serde::{Deserialize, Serialize};
 
 /// What the learner states at gate 4 in order to redrive.

@@ -1,6 +1,6 @@
 //! The evidence behind a finding.
 
-use crate::step::Effect;
+use crate::play::step::Effect;
 use serde::Serialize;
 
 /// The evidence that the learner had, or lacked, at an action.

@@ -1,9 +1,9 @@
 //! Canaries: how one is drawn, and which failures of a redrive are not held against the learner.
 
-use crate::finding::FindingKind;
-use crate::redrive::Item;
-use crate::scenario::Message;
-use crate::world::{Place, World};
+use crate::generate::scenario::Message;
+use crate::grade::finding::FindingKind;
+use crate::play::redrive::Item;
+use crate::play::world::{Place, World};
 
 /// The largest first redrive of a cohort whose failures are not held against the learner.
 const MAX_CANARY: usize = 20;

@@ -3,9 +3,9 @@
 //! A step that selects groups may omit its keys if they are those of the last such step, and its numbers if they are those of
 //! the last step with its letter: `a12~e12-0~a13~e13-0` becomes `a12~e-0~a13~e`.
 
-use crate::run::Run;
-use crate::step::Step;
-use crate::variant::Variant;
+use crate::generate::variant::Variant;
+use crate::play::run::Run;
+use crate::play::step::Step;
 use machine::{LinkFault, MAX_LINK};
 
 /// The letters of the steps that select groups.

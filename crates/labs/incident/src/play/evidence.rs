@@ -1,12 +1,12 @@
 //! What the evidence obtained so far shows about a message, and whether it supports the learner's claim.
 
-use crate::action::{ArchiveReason, Claim};
-use crate::basis::Basis;
-use crate::design::Complication;
-use crate::finding::FindingKind;
-use crate::scenario::{Failure, Status};
-use crate::step::Effect;
-use crate::world::{Place, World};
+use crate::generate::design::Complication;
+use crate::generate::scenario::{Failure, Status};
+use crate::grade::finding::FindingKind;
+use crate::play::action::{ArchiveReason, Claim};
+use crate::play::basis::Basis;
+use crate::play::step::Effect;
+use crate::play::world::{Place, World};
 use serde::Serialize;
 
 /// The sources that the learner has obtained.

@@ -1,6 +1,6 @@
 //! Groups of messages: a key is a filter on the fields that the learner can see.
 
-use crate::world::{Place, World};
+use crate::play::world::{Place, World};
 use serde::{Deserialize, Serialize};
 
 /// The fields that divide groups, besides state, type and last error.

@@ -22,12 +22,12 @@
 //! `GROUPS` is a list of filters joined by `_`. A filter has one digit each for state, type, last error, the provider's
 //! answer, our database's status, segment and repeated operation ID. 0 matches any value, and trailing zeros are omitted.
 
-use crate::action::{ArchiveReason, HoldCause, Order, Refusal};
-use crate::group::GroupKey;
-use crate::step::{Effect, Step};
-use crate::timeline::TimelineEvent;
-use crate::variant::Variant;
-use crate::world::World;
+use crate::generate::variant::Variant;
+use crate::play::action::{ArchiveReason, HoldCause, Order, Refusal};
+use crate::play::group::GroupKey;
+use crate::play::step::{Effect, Step};
+use crate::play::world::World;
+use crate::show::timeline::TimelineEvent;
 use machine::{LinkFault, Linked, Machine, number};
 use std::fmt::Write as _;
 

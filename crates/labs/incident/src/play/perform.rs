@@ -1,12 +1,12 @@
 //! Performs the steps of a run, or refuses them.
 
-use crate::action::{ArchiveReason, Claim, DURATIONS, HoldCause, Refusal, count};
-use crate::design::Complication;
-use crate::evidence::Sources;
-use crate::group::GroupKey;
-use crate::step::{Effect, Step};
-use crate::timeline::TimelineEvent;
-use crate::world::{Place, Record, World};
+use crate::generate::design::Complication;
+use crate::play::action::{ArchiveReason, Claim, DURATIONS, HoldCause, Refusal, count};
+use crate::play::evidence::Sources;
+use crate::play::group::GroupKey;
+use crate::play::step::{Effect, Step};
+use crate::play::world::{Place, Record, World};
+use crate::show::timeline::TimelineEvent;
 
 impl World {
     /// Does a step, and closes the incident if no decision is left. A refused step changes nothing.

@@ -1,16 +1,16 @@
 //! A redrive in progress: each minute, the consumer takes the previous batch and the next one goes through the gates.
 
-use crate::action::{Claim, Order, Refusal, count};
-use crate::basis::Basis;
-use crate::channel::Topic;
-use crate::design::Complication;
-use crate::finding::{Cause, FindingKind};
-use crate::group::GroupKey;
-use crate::remediation::Consumer;
-use crate::scenario::{Failure, READ_TIMEOUT, SEGMENT_ERROR, Status};
-use crate::step::Effect;
-use crate::timeline::TimelineEvent;
-use crate::world::{Place, World};
+use crate::generate::design::Complication;
+use crate::generate::scenario::{Failure, READ_TIMEOUT, SEGMENT_ERROR, Status};
+use crate::grade::finding::{Cause, FindingKind};
+use crate::play::action::{Claim, Order, Refusal, count};
+use crate::play::basis::Basis;
+use crate::play::group::GroupKey;
+use crate::play::remediation::Consumer;
+use crate::play::step::Effect;
+use crate::play::world::{Place, World};
+use crate::show::channel::Topic;
+use crate::show::timeline::TimelineEvent;
 use lifecycle::{Evidence, FINAL_GATES, Fact, Gate, GateSet, REDRIVE_GATES, StateName, walk};
 use std::collections::VecDeque;
 

@@ -1,10 +1,10 @@
 //! Rollbacks and fixes, and whether new messages still fail.
 
-use crate::action::{DURATIONS, Refusal};
-use crate::channel::Topic;
-use crate::scenario::ALERT;
-use crate::timeline::TimelineEvent;
-use crate::world::World;
+use crate::generate::scenario::ALERT;
+use crate::play::action::{DURATIONS, Refusal};
+use crate::play::world::World;
+use crate::show::channel::Topic;
+use crate::show::timeline::TimelineEvent;
 
 /// How far the consumer is fixed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,14 +1,14 @@
 //! A learner's run: its actions so far, its link, and its result.
 
-use crate::action::{Action, Refusal};
-use crate::console::Console;
-use crate::link::Incident;
-use crate::outcome::{Criteria, Tally};
-use crate::scenario::clock;
-use crate::step::Step;
-use crate::timeline::Entry;
-use crate::variant::Variant;
-use crate::world::World;
+use crate::generate::scenario::clock;
+use crate::generate::variant::Variant;
+use crate::grade::outcome::{Criteria, Tally};
+use crate::play::action::{Action, Refusal};
+use crate::play::link::Incident;
+use crate::play::step::Step;
+use crate::play::world::World;
+use crate::show::console::Console;
+use crate::show::timeline::Entry;
 use machine::{Link, LinkFault, Machine as _};
 
 /// The link option of a replay.

@@ -2,10 +2,10 @@
 //!
 //! A decision is one action but several steps: they obtain its approval, state its claims and carry it out.
 
-use crate::action::{Action, ArchiveReason, Claim, HoldCause, Order, Refusal, count};
-use crate::design::Complication;
-use crate::group::GroupKey;
-use crate::world::World;
+use crate::generate::design::Complication;
+use crate::play::action::{Action, ArchiveReason, Claim, HoldCause, Order, Refusal, count};
+use crate::play::group::GroupKey;
+use crate::play::world::World;
 
 /// What the learner states about the side effect. Only `None` passes gate 4.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

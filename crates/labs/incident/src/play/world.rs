@@ -1,16 +1,16 @@
 //! The state of an incident, and how time changes it.
 
-use crate::action::{Claim, HoldCause, count};
-use crate::basis::Basis;
-use crate::canary::Canary;
-use crate::channel::Topic;
-use crate::evidence::Sources;
-use crate::finding::{Cause, FindingKind, Mark};
-use crate::redrive::Job;
-use crate::remediation::Consumer;
-use crate::scenario::{ALERT, ErrorId, Minute, Scenario};
-use crate::step::Effect;
-use crate::timeline::TimelineEvent;
+use crate::generate::scenario::{ALERT, ErrorId, Minute, Scenario};
+use crate::grade::finding::{Cause, FindingKind, Mark};
+use crate::play::action::{Claim, HoldCause, count};
+use crate::play::basis::Basis;
+use crate::play::canary::Canary;
+use crate::play::evidence::Sources;
+use crate::play::redrive::Job;
+use crate::play::remediation::Consumer;
+use crate::play::step::Effect;
+use crate::show::channel::Topic;
+use crate::show::timeline::TimelineEvent;
 use serde::Serialize;
 use std::sync::Arc;
 

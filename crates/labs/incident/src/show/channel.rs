@@ -1,9 +1,9 @@
 //! The incident channel: what monitoring, support and a manager post as the incident unfolds. Version 1 has none.
 
-use crate::console::Console;
-use crate::finding::FindingKind;
-use crate::scenario::{ALERT, Minute, clock};
-use crate::world::{Place, Record, World};
+use crate::generate::scenario::{ALERT, Minute, clock};
+use crate::grade::finding::FindingKind;
+use crate::play::world::{Place, Record, World};
+use crate::show::console::Console;
 use serde::Serialize;
 
 /// The minutes from a harm to its customer's complaint.

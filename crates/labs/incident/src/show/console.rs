@@ -1,10 +1,10 @@
 //! Everything that the learner can see of an open incident. It has no access to a truth that no evidence has revealed.
 
-use crate::action::{HoldCause, count};
-use crate::evidence::ProviderAnswer;
-use crate::group::{Field, GroupKey, Split};
-use crate::scenario::{Cohort, Failure, Minute, OUTAGE, Status, clock};
-use crate::world::{Place, World};
+use crate::generate::scenario::{Cohort, Failure, Minute, OUTAGE, Status, clock};
+use crate::play::action::{HoldCause, count};
+use crate::play::evidence::ProviderAnswer;
+use crate::play::group::{Field, GroupKey, Split};
+use crate::play::world::{Place, World};
 use serde::Serialize;
 
 /// A deadline is announced this many minutes ahead.
@@ -213,7 +213,7 @@ impl Console<'_> {
 
     /// The minutes since the alert.
     pub fn elapsed(self) -> u32 {
-        self.0.now - crate::scenario::ALERT
+        self.0.now - crate::generate::scenario::ALERT
     }
 
     /// How many messages reach the DLQ per minute.
@@ -238,7 +238,7 @@ impl Console<'_> {
     /// The deploys, newest first, once the learner has read them.
     pub fn deploys(self) -> Option<Vec<Deploy>> {
         let scenario = &self.0.scenario;
-        let deploy = |(release, index): (&crate::scenario::Release, u32)| {
+        let deploy = |(release, index): (&crate::generate::scenario::Release, u32)| {
             let words = scenario.vocabulary();
             let hash = scenario.hash(0, release.service);
             Deploy {

@@ -1,10 +1,10 @@
 //! The incident as the files that dead-letter triage reads: an SQS export, evidence, a ledger and a terms file.
 
-use crate::evidence::ProviderAnswer;
-use crate::run::Run;
-use crate::scenario::{Minute, Status, clock};
-use crate::step::Step;
-use crate::world::{Place, World};
+use crate::generate::scenario::{Minute, Status, clock};
+use crate::play::evidence::ProviderAnswer;
+use crate::play::run::Run;
+use crate::play::step::Step;
+use crate::play::world::{Place, World};
 use md5::{Digest as _, Md5};
 use serde::Serialize;
 

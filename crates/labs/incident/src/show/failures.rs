@@ -1,12 +1,12 @@
 //! What the console shows of the messages that are failing now: new ones, and redriven ones.
 
-use crate::action::count;
-use crate::console::Console;
-use crate::finding::FindingKind;
-use crate::group::{GroupKey, Split};
-use crate::remediation::Consumer;
-use crate::scenario::{ROLLBACK_ERROR, clock};
-use crate::world::World;
+use crate::generate::scenario::{ROLLBACK_ERROR, clock};
+use crate::grade::finding::FindingKind;
+use crate::play::action::count;
+use crate::play::group::{GroupKey, Split};
+use crate::play::remediation::Consumer;
+use crate::play::world::World;
+use crate::show::console::Console;
 use serde::Serialize;
 
 /// An error with which new messages reach the DLQ.

@@ -1,10 +1,10 @@
 //! A message's log, or an agent's transcript.
 
-use crate::records::{Attempt, MAX_RECEIVE_COUNT};
-use crate::scenario::{Failure, GATEWAY_TIMEOUT};
-use crate::variant::DrillId;
-use crate::vocabulary::{FALLBACK_ACCOUNT, MAIN_ACCOUNT};
-use crate::world::World;
+use crate::generate::scenario::{Failure, GATEWAY_TIMEOUT};
+use crate::generate::variant::DrillId;
+use crate::generate::vocabulary::{FALLBACK_ACCOUNT, MAIN_ACCOUNT};
+use crate::play::world::World;
+use crate::show::records::{Attempt, MAX_RECEIVE_COUNT};
 use serde::Serialize;
 
 /// The purpose of a hash.

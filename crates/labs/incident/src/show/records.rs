@@ -1,11 +1,11 @@
 //! The text of the evidence: a message, its attempts, and its rows in the report and the database.
 
-use crate::action::count;
-use crate::evidence::ProviderAnswer;
-use crate::finding::FindingKind;
-use crate::scenario::{ErrorId, Failure, Minute, Scenario, Status, clock};
-use crate::vocabulary::moves_money;
-use crate::world::{Place, World};
+use crate::generate::scenario::{ErrorId, Failure, Minute, Scenario, Status, clock};
+use crate::generate::vocabulary::moves_money;
+use crate::grade::finding::FindingKind;
+use crate::play::action::count;
+use crate::play::evidence::ProviderAnswer;
+use crate::play::world::{Place, World};
 use serde::Serialize;
 
 /// The attempts before a message is dead-lettered.

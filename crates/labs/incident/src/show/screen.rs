@@ -1,21 +1,21 @@
 //! Everything that the page shows after an action.
 
-use crate::action::{DURATIONS, Durations, count};
-use crate::channel::Post;
-use crate::console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};
-use crate::debrief::Debrief;
-use crate::design::Complication;
-use crate::failures::{NewFailures, RedriveFailures};
-use crate::finding::FindingKind;
-use crate::group::{GroupKey, Split};
-use crate::run::Run;
-use crate::scenario::clock;
-use crate::selection::{Query, Selection};
-use crate::task::Task;
-use crate::timeline::Entry;
-use crate::variant::DrillId;
-use crate::vocabulary::MAIN_ACCOUNT;
-use crate::world::Place;
+use crate::generate::design::Complication;
+use crate::generate::scenario::clock;
+use crate::generate::variant::DrillId;
+use crate::generate::vocabulary::MAIN_ACCOUNT;
+use crate::grade::debrief::Debrief;
+use crate::grade::finding::FindingKind;
+use crate::play::action::{DURATIONS, Durations, count};
+use crate::play::group::{GroupKey, Split};
+use crate::play::run::Run;
+use crate::play::world::Place;
+use crate::show::channel::Post;
+use crate::show::console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};
+use crate::show::failures::{NewFailures, RedriveFailures};
+use crate::show::selection::{Query, Selection};
+use crate::show::task::Task;
+use crate::show::timeline::Entry;
 use serde::Serialize;
 
 /// Consecutive messages on the diagram that look the same.

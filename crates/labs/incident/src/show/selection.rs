@@ -1,14 +1,14 @@
 //! The selected messages: their evidence, and what the gates would do.
 
-use crate::action::count;
-use crate::console::Console;
-use crate::evidence::ProviderAnswer;
-use crate::group::{GroupKey, Split};
-use crate::log::LogLine;
-use crate::records::{MessageView, Row};
-use crate::redrive::passes;
-use crate::scenario::clock;
-use crate::world::Place;
+use crate::generate::scenario::clock;
+use crate::play::action::count;
+use crate::play::evidence::ProviderAnswer;
+use crate::play::group::{GroupKey, Split};
+use crate::play::redrive::passes;
+use crate::play::world::Place;
+use crate::show::console::Console;
+use crate::show::log::LogLine;
+use crate::show::records::{MessageView, Row};
 use lifecycle::{Evidence, Fact, Gate, REDRIVE_GATES};
 use serde::{Deserialize, Serialize};
 

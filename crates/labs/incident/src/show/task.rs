@@ -1,8 +1,8 @@
 //! The learner's next task.
 
-use crate::console::Console;
-use crate::design::Complication;
-use crate::remediation::Consumer;
+use crate::generate::design::Complication;
+use crate::play::remediation::Consumer;
+use crate::show::console::Console;
 use serde::Serialize;
 
 /// The next thing to do. It follows from the screen, so it reveals nothing.

@@ -1,6 +1,6 @@
 //! What has happened in a run.
 
-use crate::action::{ArchiveReason, HoldCause};
+use crate::play::action::{ArchiveReason, HoldCause};
 use serde::Serialize;
 
 /// Something that happened. `messages` counts those that it concerns, and `types` names their types.

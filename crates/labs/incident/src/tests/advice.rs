@@ -12,7 +12,7 @@ fn following_advice_harms_nobody_needs_no_guess_and_decides_its_operations() {
         for case in play(variant).findings().into_iter().flat_map(|finding| finding.cases) {
             let (mut run, messages) = replay(&case);
             assert!(run.is_practice() && !run.world.is_closed);
-            assert_eq!(crate::scenario::clock(run.world.now), case.replay_time);
+            assert_eq!(crate::generate::scenario::clock(run.world.now), case.replay_time);
             let (start, waiting) = (run.steps.len(), run.world.quarantined(&[GroupKey::ALL]));
             for &advice in &case.advice {
                 let before = run.steps.len();
@@ -34,7 +34,7 @@ fn following_advice_harms_nobody_needs_no_guess_and_decides_its_operations() {
             for &message in &messages {
                 let record = &world.records[message];
                 let is_too_late =
-                    world.scenario.expires_at(message) <= world.now + crate::action::DURATIONS.approval;
+                    world.scenario.expires_at(message) <= world.now + crate::play::action::DURATIONS.approval;
                 let is_spent = world.operation(message).redrives > 0 || is_too_late;
                 assert!(
                     is_spent || record.hold.is_some() || record.place == Place::Archived,

@@ -2,8 +2,8 @@
 
 use super::learner::{drain, fix_cause};
 use super::random::{READS, play, variants};
-use crate::action::count;
-use crate::scenario::clock;
+use crate::generate::scenario::clock;
+use crate::play::action::count;
 use crate::{Action, Claim, DrillId, GroupKey, Order, Remark, Run, Split, Step, Strategy, Variant};
 
 fn remarks(run: &Run) -> Vec<Remark> {

@@ -2,8 +2,8 @@
 
 use super::learner::replay;
 use super::random::{play, variants};
-use crate::action::count;
-use crate::scenario::Minute;
+use crate::generate::scenario::Minute;
+use crate::play::action::count;
 use crate::{Basis, Brief, Claim, Console, FindingKind, Place, Run, Selection, Step};
 
 /// What the screen shows about the open message. `None` is unknown.

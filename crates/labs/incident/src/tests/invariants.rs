@@ -1,9 +1,9 @@
 //! What holds in any run of any drill: links replay, harm is reported exactly, and a failure is explained.
 
 use super::random::{Random, play, variants};
-use crate::action::count;
-use crate::fate::{Destination, Fate, FateBefore, FateDecision, FateResult, MessageFate, MessageRow};
-use crate::scenario::{Failure, Minute, Status};
+use crate::generate::scenario::{Failure, Minute, Status};
+use crate::grade::fate::{Destination, Fate, FateBefore, FateDecision, FateResult, MessageFate, MessageRow};
+use crate::play::action::count;
 use crate::{Action, DRILLS, DrillId, FindingKind, Place, Query, Run, Topic, Variant};
 use machine::LinkFault;
 use std::collections::BTreeSet;
@@ -222,7 +222,7 @@ fn a_message_that_expires_on_its_way_to_the_consumer_is_refused() {
     let mut run = Run::open("2.incident.l~f..p.first-incident-v2-1").unwrap();
     let mut scenario = (*run.world.scenario).clone();
     // The approval takes time, and the consumer takes the batch a minute after the gates.
-    let consumed_at = run.world.now + crate::action::DURATIONS.approval + 1;
+    let consumed_at = run.world.now + crate::play::action::DURATIONS.approval + 1;
     let cohort = scenario.messages[0].cohort;
     scenario.cohorts[cohort].ttl = consumed_at - scenario.messages[0].created_at;
     run.world.scenario = scenario.into();

@@ -1,7 +1,7 @@
 //! A learner who does what a step of advice says, to whole rows of the table and without checking them.
 
-use crate::action::count;
-use crate::finding::distinct;
+use crate::grade::finding::distinct;
+use crate::play::action::count;
 use crate::{
     Action, Advice, ArchiveReason, Claim, FindingCase, GroupKey, HoldCause, Order, Place, Refusal, Run, Split,
 };

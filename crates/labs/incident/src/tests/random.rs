@@ -28,7 +28,7 @@ impl Random {
     }
 
     pub(super) fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
-        choices[self.below(crate::action::count(choices.len())) as usize]
+        choices[self.below(crate::play::action::count(choices.len())) as usize]
     }
 
     pub(super) fn query(&mut self, console: Console) -> Query {

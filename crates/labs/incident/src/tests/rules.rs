@@ -4,8 +4,8 @@ use super::learner::{drain, finish, fix_cause, follow, rows};
 use super::random::{READS, variants};
 use crate::DrillId::{AgentV2, ExpiredKeys, FirstIncidentV2, MissingRow, PaymentsV2};
 use crate::FindingKind::{CanaryFailure, Duplicated, PartialFix, UnsupportedRedrive, WrongLabel};
-use crate::action::count;
-use crate::scenario::{ALERT, Failure, Scenario, Status};
+use crate::generate::scenario::{ALERT, Failure, Scenario, Status};
+use crate::play::action::count;
 use crate::{
     Action, Advice, ArchiveReason, Basis, Claim, DrillId, FindingKind, GroupKey, Order, Query, Refusal, Run,
     Topic, Variant,
@@ -45,7 +45,7 @@ fn findings(run: &Run) -> Vec<(FindingKind, Basis)> {
     drain(&mut run);
     let _ = run.act(Action::Close);
     let findings = run.findings().into_iter().filter(|it| it.kind != FindingKind::Undecided);
-    crate::finding::distinct(
+    crate::grade::finding::distinct(
         findings.flat_map(|it| it.cases.into_iter().map(move |case| (it.kind, case.basis))),
     )
 }
@@ -98,7 +98,7 @@ fn a_key_must_still_be_kept_at_consume() {
             + 60 * run.console().brief().key_hours.unwrap();
         for (sent_at, expected) in [(expiry - 2, None), (expiry - 1, Some((Duplicated, Basis::KeyExpired)))] {
             let mut run = run.clone();
-            wait_until(&mut run, sent_at - crate::action::DURATIONS.approval);
+            wait_until(&mut run, sent_at - crate::play::action::DURATIONS.approval);
             start(&mut run, &messages, Claim::SafeToRepeat, 1, Order::Oldest);
             assert_eq!(findings(&run), expected.as_slice());
         }
@@ -160,7 +160,7 @@ fn a_pass_requires_stopping_the_failures_within_the_stated_minutes() {
         let mut run = Run::new(Variant::new(FirstIncidentV2, 1));
         let minutes = run.console().brief().stop_within.unwrap() + minutes_late;
         run.act(Action::ReadDeploys).unwrap();
-        wait_until(&mut run, ALERT + minutes - crate::action::DURATIONS.rollback);
+        wait_until(&mut run, ALERT + minutes - crate::play::action::DURATIONS.rollback);
         fix_cause(&mut run);
         let debrief = finish(run).debrief().unwrap();
         assert!(debrief.criteria.are_met() && debrief.score.minutes_to_stop == Some(minutes));

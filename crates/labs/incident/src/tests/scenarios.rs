@@ -1,7 +1,7 @@
 //! The scenarios of version 2 have their designed sizes, and neither a size nor a deploy's time gives an answer away.
 
-use crate::action::count;
-use crate::scenario::{ALERT, Failure, Message, Scenario};
+use crate::generate::scenario::{ALERT, Failure, Message, Scenario};
+use crate::play::action::count;
 use crate::{Action, DRILLS, DrillId, Run, Variant};
 use std::collections::{BTreeMap, BTreeSet};
 

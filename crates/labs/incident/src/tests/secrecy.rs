@@ -1,8 +1,8 @@
 //! Until the learner obtains evidence about a hidden truth, only a customer's complaint may reveal it.
 
 use super::random::{Random, variants};
-use crate::scenario::{Failure, Scenario, Status};
-use crate::world::World;
+use crate::generate::scenario::{Failure, Scenario, Status};
+use crate::play::world::World;
 use crate::{Action, Run, Topic};
 
 /// Plays the same actions, except for the evidence, in each variant and in its changed twin.

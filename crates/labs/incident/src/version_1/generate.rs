@@ -2,13 +2,13 @@
 //!
 //! Subsets have exact sizes, so that every variant has each of its complications in an amount that decides the result.
 
-use crate::design::Complication;
-use crate::dice::Dice;
-use crate::scenario::{
+use crate::generate::design::Complication;
+use crate::generate::dice::Dice;
+use crate::generate::scenario::{
     ALERT, Cohort, Failure, GATEWAY_TIMEOUT, Hidden, LONG_TTL, Message, Minute, OUTAGE, READ_TIMEOUT,
     Release, Scenario, Status, TRAFFIC_MINUTES, sequence,
 };
-use crate::variant::{DrillId, Variant};
+use crate::generate::variant::{DrillId, Variant};
 use std::ops::RangeInclusive;
 
 const SHORT_TTL: u32 = 2 * 60;

@@ -1,15 +1,15 @@
 //! The strategies that the debrief of a version 1 link compares with. They read only the [`Console`], as the learner does.
 
 use super::RATES;
-use crate::action::{ArchiveReason, HoldCause, Order, Refusal};
-use crate::console::{Console, Group};
-use crate::evidence::ProviderAnswer;
-use crate::group::{GroupKey, Split};
-use crate::reference::{Strategy, hold_everything, redrive_everything, unless_done};
-use crate::run::Run;
-use crate::scenario::Status;
-use crate::selection::Selection;
-use crate::step::{Effect, Step};
+use crate::generate::scenario::Status;
+use crate::grade::reference::{Strategy, hold_everything, redrive_everything, unless_done};
+use crate::play::action::{ArchiveReason, HoldCause, Order, Refusal};
+use crate::play::evidence::ProviderAnswer;
+use crate::play::group::{GroupKey, Split};
+use crate::play::run::Run;
+use crate::play::step::{Effect, Step};
+use crate::show::console::{Console, Group};
+use crate::show::selection::Selection;
 use lifecycle::Gate;
 
 /// Plays a strategy from the run's current state, until it is finished or one of its steps is refused.

@@ -1,12 +1,12 @@
 //! Runs the rules on a queue's model and builds its report.
 
-use crate::baseline::fingerprint;
-use crate::fact::Fact;
+use crate::check::order::{Behavior, Searches};
+use crate::input::source::{SourceFile, Span};
+use crate::model::fact::Fact;
 use crate::model::{Ask, QueueModel};
-use crate::order::{Behavior, Searches};
 use crate::readers::{Context, is_aws};
 use crate::rules::{Queue, Violation};
-use crate::source::{SourceFile, Span};
+use crate::suppress::baseline::fingerprint;
 use crate::{
     AnswerKind, Applicability, ConfigValue, Consequence, Diagnostic, Fix, Location, OpenQuestion, Origin,
     QueueReport, QueueStatus, Rule, SettingId, link,
@@ -61,7 +61,7 @@ impl Checker<'_> {
             dlq: model.dlq,
             consumer: model.consumer,
             margins: model.margins,
-            caveats: crate::caveat::normalize(model.caveats),
+            caveats: crate::model::caveat::normalize(model.caveats),
         }
     }
 
@@ -108,11 +108,11 @@ impl Checker<'_> {
             trace: violation.trace,
             merged: Vec::new(),
             fix: violation.fix.and_then(|(patch, applicability)| {
-                let risk = crate::risk::of(&patch, model, self.system);
+                let risk = crate::fixes::risk::of(&patch, model, self.system);
                 let mut fix = Fix::new(rule.id, &patch, applicability, risk, self.context.sources)?;
                 if fix.applicability == Applicability::Safe
                     && let Some(risk) =
-                        crate::risk::of_reach(&patch, model, self.system, self.context.sources)
+                        crate::fixes::risk::of_reach(&patch, model, self.system, self.context.sources)
                 {
                     fix.mark_unsafe(risk);
                 }

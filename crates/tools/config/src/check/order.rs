@@ -1,7 +1,7 @@
 //! Model-checks every order of events for one message under a queue's settings, and finds the shortest trace to each hazard.
 //!
 //! The model has no durations. Whether a lease (a visibility timeout or its equivalent) can expire during processing is a flag;
-//! [`crate::replay`] computes the threshold.
+//! [`crate::check::replay`] computes the threshold.
 
 use machine::{Bounds, Check, Model, Transition};
 use serde::Serialize;

@@ -2,11 +2,11 @@
 //!
 //! For example, `visibility = 6 * var.timeout` with `timeout = var.timeout` is fine for any value of the variable.
 
-use crate::checker::Checker;
+use crate::check::checker::Checker;
+use crate::input::source::SourceFile;
 use crate::model::{Ask, QueueModel};
 use crate::readers::{Context, Reader, is_aws};
 use crate::rules::deploy_refused::{self, Constraint};
-use crate::source::SourceFile;
 use crate::{Answer, AnswerKind, Consequence, Diagnostic, Measure, OpenQuestion, QueueReport, Rule};
 use std::collections::BTreeMap;
 

@@ -1,10 +1,11 @@
 //! Applies fixes in rounds until none is left, and downgrades safe fixes that fail verification on a copy of the files.
 
 use crate::analyze::Engine;
-use crate::pattern::{RegexEngine, builtin_engine};
-use crate::trial::{Candidate, Contents, Failure, Key, Trial, key, overlay};
+use crate::fixes::risk;
+use crate::fixes::trial::{Candidate, Contents, Failure, Key, Trial, key, overlay};
+use crate::readers::pattern::{RegexEngine, builtin_engine};
 use crate::{
-    Analysis, Applicability, Diagnostic, Error, Fix, FixedFile, Input, Options, QueueReport, Severity, risk,
+    Analysis, Applicability, Diagnostic, Error, Fix, FixedFile, Input, Options, QueueReport, Severity,
 };
 use std::collections::BTreeMap;
 

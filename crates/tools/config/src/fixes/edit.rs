@@ -1,9 +1,9 @@
 //! Builds edits in the syntax and style of the file that they change.
 
 use crate::Applicability;
-use crate::risk::Risk;
-use crate::source::{FileId, Span};
-use crate::spelling::resembles;
+use crate::fixes::risk::Risk;
+use crate::input::source::{FileId, Span};
+use crate::readers::spelling::resembles;
 use crate::tree::Node;
 
 /// The purpose of a change. A rule chooses the remedy, and each reader implements it in its own syntax.

@@ -1,9 +1,9 @@
 //! Fixes, as edits per file.
 
-use crate::edit::{Edit, Patch};
-use crate::risk::{self, Risk};
-use crate::source::{Location, SourceFile, Sources};
-use crate::stale_comments;
+use crate::fixes::edit::{Edit, Patch};
+use crate::fixes::risk::{self, Risk};
+use crate::fixes::stale_comments;
+use crate::input::source::{Location, SourceFile, Sources};
 use serde::Serialize;
 
 /// A change that resolves a diagnostic. Apply all of its edits or none.

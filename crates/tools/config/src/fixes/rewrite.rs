@@ -1,6 +1,6 @@
 //! Applies edits to a file's original bytes. Its encoding, byte order mark and line ends stay as they are.
 
-use crate::source::SourceFile;
+use crate::input::source::SourceFile;
 use crate::{Fix, Input, TextEdit};
 use scanner::decode;
 

@@ -1,14 +1,14 @@
 //! Why a fix is unsafe. A safe fix corrects a value that the provider rejects, or raises a default.
 
-use crate::aws::RETENTION;
-use crate::caveat::{ENV_FALLBACK, PLACEHOLDER_DEFAULT};
-use crate::edit::{Edit, Patch, Remedy};
-use crate::fact::Fact;
+use crate::fixes::edit::{Edit, Patch, Remedy};
+use crate::input::source::Sources;
 use crate::model::QueueModel;
-use crate::program::{self, Language};
+use crate::model::caveat::{ENV_FALLBACK, PLACEHOLDER_DEFAULT};
+use crate::model::fact::Fact;
+use crate::parse::program::{self, Language};
+use crate::readers::aws::RETENTION;
 use crate::readers::is_aws;
 use crate::rules::deploy_refused::Constraint;
-use crate::source::Sources;
 use crate::{Applicability, SettingId};
 
 /// The ID of a reason, as in [`Fix::risk`](crate::Fix::risk).

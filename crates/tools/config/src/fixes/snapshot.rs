@@ -1,9 +1,9 @@
 //! The settings of every queue before anything is filtered, so that a trial can see which queues a fix changed.
 
 use crate::SettingId;
-use crate::fact::Fact;
+use crate::input::source::{FileId, SourceFile, Sources, Span};
 use crate::model::QueueModel;
-use crate::source::{FileId, SourceFile, Sources, Span};
+use crate::model::fact::Fact;
 use std::collections::BTreeMap;
 
 /// The settings of one queue with one consumer.

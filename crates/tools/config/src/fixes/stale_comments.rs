@@ -1,7 +1,7 @@
 //! Updates a comment that states a duration, when a fix changes that duration: `86400 # one day`.
 
-use crate::edit::{Edit, Patch};
-use crate::source::{SourceFile, Sources, Span};
+use crate::fixes::edit::{Edit, Patch};
+use crate::input::source::{SourceFile, Sources, Span};
 
 const UNITS: &str =
     "ms s sec secs second seconds m min mins minute minutes h hr hrs hour hours d day days week weeks";

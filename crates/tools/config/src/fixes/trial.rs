@@ -2,8 +2,8 @@
 
 use crate::analyze::Engine;
 use crate::collect::CollectTree as _;
-use crate::rewrite::rewrite;
-use crate::snapshot::{self, Change};
+use crate::fixes::rewrite::rewrite;
+use crate::fixes::snapshot::{self, Change};
 use crate::{Analysis, Diagnostic, Fix, Harm, Input, Location, Origin, QueueReport, Severity, TextEdit};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,7 +1,7 @@
 //! Tells a declaration of a queue from a mention of one, in a file that no reader takes.
 
 use crate::Input;
-use crate::relevance::{FileType, names_queue_system, searchable_text};
+use crate::input::relevance::{FileType, names_queue_system, searchable_text};
 
 const QUEUE: &str = "AWS::SQS::Queue";
 const QUOTES: [char; 3] = ['"', '\'', '`'];

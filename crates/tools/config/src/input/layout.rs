@@ -1,7 +1,7 @@
 //! Decides which files of a project are tests or fixtures.
 
-use crate::relevance::FileType;
-use crate::source::normalize;
+use crate::input::relevance::FileType;
+use crate::input::source::normalize;
 
 const TEST_DIRECTORIES: [&str; 15] = [
     "test",

@@ -1,12 +1,12 @@
 //! Finds the files that queue config imports or includes, although they do not mention a queue themselves.
 
 use crate::Input;
-use crate::layout::{Layout, Role};
-use crate::program::Language;
+use crate::input::layout::{Layout, Role};
+use crate::input::relevance::{FileType, base_name};
+use crate::input::source::Sources;
+use crate::input::units::included_names;
+use crate::parse::program::Language;
 use crate::readers::imported_files;
-use crate::relevance::{FileType, base_name};
-use crate::source::Sources;
-use crate::units::included_names;
 use scanner::decode;
 use std::collections::BTreeSet;
 

@@ -1,6 +1,6 @@
 //! Decides, without parsing, whether a file in a directory may be part of a queue's config.
 
-use crate::declaration::{declares_consumer, declares_queue, has_queue_resource};
+use crate::input::declaration::{declares_consumer, declares_queue, has_queue_resource};
 use crate::{Input, MAX_FILE_SIZE};
 use scanner::decode;
 use std::borrow::Cow;
@@ -209,7 +209,7 @@ pub(crate) fn searchable_text<'a>(input: &Input<'a>) -> Cow<'a, str> {
 
 fn is_handler(name: &str, text: &str) -> bool {
     matches!(FileType::of(name), Some(FileType::Python | FileType::JavaScript))
-        && crate::aws::may_be_handler(text)
+        && crate::readers::aws::may_be_handler(text)
 }
 
 /// Whether a file configures a supported queue system or names its library, so that a check without it is incomplete. It may have

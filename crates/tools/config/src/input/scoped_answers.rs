@@ -1,10 +1,10 @@
 //! Answers for one queue. `orders/longest_run=900` answers `longest_run` for the queue `orders` only.
 
-use crate::answers::is_question;
 use crate::collect::CollectTree as _;
+use crate::input::answers::is_question;
+use crate::input::source::SourceFile;
 use crate::model::QueueModel;
 use crate::readers::{Context, Reader, is_aws};
-use crate::source::SourceFile;
 use crate::{Error, QueueReport};
 use std::collections::{BTreeMap, BTreeSet};
 

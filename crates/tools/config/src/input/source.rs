@@ -1,10 +1,10 @@
 //! The decoded input files, and positions in them.
 
-use crate::edit::Syntax;
 use crate::error::{Error, ErrorKind, SyntaxError};
-use crate::relevance::{FileType, base_name};
+use crate::fixes::edit::Syntax;
+use crate::input::relevance::{FileType, base_name};
+use crate::parse::{json, yaml};
 use crate::tree::Node;
-use crate::{json, yaml};
 use scanner::{Input, blank_fences, decode};
 use serde::Serialize;
 use std::cell::{Cell, OnceCell};
@@ -193,7 +193,7 @@ pub(crate) struct Sources {
     parsed: Cell<Option<Rc<Documents>>>,
     /// Whether fixes are built without their `before` and `after` lines.
     pub(crate) omits_previews: bool,
-    pub(crate) programs: crate::program::Programs,
+    pub(crate) programs: crate::parse::program::Programs,
     /// The queues that Sidekiq serves, which are read when a job needs them.
     pub(crate) sidekiq: OnceCell<crate::readers::SidekiqProcesses>,
     /// The files that a Serverless service includes.

@@ -1,7 +1,7 @@
 //! Divides the inputs into units that do not refer to each other. Only one unit is decoded at a time.
 
-use crate::relevance::{FileType, base_name, mentions_sidekiq};
-use crate::source::Sources;
+use crate::input::relevance::{FileType, base_name, mentions_sidekiq};
+use crate::input::source::Sources;
 use crate::{Input, MAX_FILE_SIZE};
 use scanner::decode;
 use std::collections::BTreeSet;

@@ -1,8 +1,8 @@
 //! A setting's value and its origin, and the user's answers to open questions.
 
 use crate::collect::CollectTree as _;
-use crate::expression::MISSING;
-use crate::source::Span;
+use crate::input::source::Span;
+use crate::parse::expression::MISSING;
 use crate::tree::{Node, Value};
 use std::collections::BTreeSet;
 use std::sync::Arc;

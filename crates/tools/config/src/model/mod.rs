@@ -1,14 +1,18 @@
 //! The model of one queue and its consumer, which a reader builds and the rules check.
 
-use crate::caveat::ENV_FALLBACK;
-use crate::edit::Patch;
-use crate::fact::Fact;
-use crate::order::{Behavior, Hazard};
-use crate::program::{self, Language};
+pub(crate) mod fact;
+pub(crate) mod setting;
+pub(crate) mod caveat;
+
+use crate::check::order::{Behavior, Hazard};
+use crate::fixes::edit::Patch;
+use crate::input::source::{Sources, Span};
+use crate::model::caveat::ENV_FALLBACK;
+use crate::model::fact::Fact;
+use crate::parse::program::{self, Language};
+use crate::readers::spelling::{Spelling, misspelled};
 use crate::rules::deploy_refused::Constraint;
 use crate::rules::ignored_setting::{Cause, IgnoredSetting};
-use crate::source::{Sources, Span};
-use crate::spelling::{Spelling, misspelled};
 use crate::tree::Node;
 use crate::{
     Adjustable, Answer, AnswerKind, Assumption, Caveat, Margins, Measure, Rule, SettingId, Severity,
@@ -29,7 +33,7 @@ pub(crate) struct QueueModel {
     /// The input of the model checker.
     pub(crate) behavior: Behavior,
     pub(crate) margins: Margins,
-    pub(crate) aws: crate::aws::Details,
+    pub(crate) aws: crate::readers::aws::Details,
     /// The threshold to report for each hazard, if it turns out to be reachable.
     pub(crate) measures: Vec<(Hazard, Measure)>,
     /// The provider's constraints that the config violates.
@@ -70,7 +74,7 @@ impl QueueModel {
             facts: Vec::new(),
             behavior,
             margins: Margins::default(),
-            aws: crate::aws::Details::default(),
+            aws: crate::readers::aws::Details::default(),
             measures: Vec::new(),
             violated: Vec::new(),
             patches: Vec::new(),

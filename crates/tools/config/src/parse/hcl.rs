@@ -1,7 +1,7 @@
 //! Reads Terraform with the shared parser, and names the cause of an error.
 
 use crate::error::{ErrorKind, SyntaxError};
-use crate::source::SourceFile;
+use crate::input::source::SourceFile;
 
 pub(crate) use syntax::hcl::{Attribute, Block, Body, expression_end, space, word};
 

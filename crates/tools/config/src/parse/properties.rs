@@ -1,6 +1,6 @@
 //! Parses Java `.properties` files.
 
-use crate::source::SourceFile;
+use crate::input::source::SourceFile;
 use crate::tree::{Member, Node, Value, number};
 
 /// Parses the file into one flat map, whose keys may contain dots. Lines without `=` or `:` are skipped.

@@ -1,6 +1,6 @@
 //! Divides a repository's source files among its applications.
 
-use crate::source::SourceFile;
+use crate::input::source::SourceFile;
 use std::collections::BTreeMap;
 
 /// Groups each file with the nearest directory that has a root file, such as the one that creates a Celery app.

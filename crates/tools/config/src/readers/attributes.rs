@@ -1,10 +1,10 @@
 //! Reads the output of `aws sqs get-queue-attributes`: one result, a list, or an object keyed by queue.
 
 use super::{Context, Reader, Scope, cloudformation};
-use crate::aws::{Queue, Redrive, Stack};
-use crate::fact::{Answers, Fact};
+use crate::input::source::SourceFile;
 use crate::model::QueueModel;
-use crate::source::SourceFile;
+use crate::model::fact::{Answers, Fact};
+use crate::readers::aws::{Queue, Redrive, Stack};
 use crate::tree::Node;
 
 pub(super) static READER: Reader = Reader { system: "attributes", scope: Scope::File(read) };

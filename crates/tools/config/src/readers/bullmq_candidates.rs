@@ -1,8 +1,8 @@
 //! The BullMQ queues that some unlinked calls may be for. They share one record of those calls, so that the work is linear.
 
 use super::bullmq_unlinked::UnlinkedAdd;
-use crate::program::option;
-use crate::source::{FileId, SourceFile};
+use crate::input::source::{FileId, SourceFile};
+use crate::parse::program::option;
 use crate::tree::{Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
 

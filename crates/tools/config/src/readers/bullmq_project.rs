@@ -3,9 +3,9 @@
 use super::bullmq_candidates::{Candidates, PossibleAttempts};
 use super::bullmq_receiver::{KnownQueues, is_from_another_module};
 use super::bullmq_unlinked::{Link, UnlinkedAdd, may_delete, stem, without_misspellings};
-use crate::expression::unknown;
-use crate::program::{self, Definition, Given, Language, Program, Role, Statement, nearest, option};
-use crate::source::{FileId, SourceFile, Sources, Span};
+use crate::input::source::{FileId, SourceFile, Sources, Span};
+use crate::parse::expression::unknown;
+use crate::parse::program::{self, Definition, Given, Language, Program, Role, Statement, nearest, option};
 use crate::tree::{Member, Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

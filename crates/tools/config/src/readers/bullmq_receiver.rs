@@ -1,8 +1,8 @@
 //! Decides whether the files establish that the object of an `add` is a BullMQ queue. A name alone does not.
 
 use super::bullmq_usage::is_library;
-use crate::program::{Program, Role, Statement};
-use crate::source::{FileId, SourceFile, Span};
+use crate::input::source::{FileId, SourceFile, Span};
+use crate::parse::program::{Program, Role, Statement};
 use std::collections::BTreeSet;
 
 #[derive(Default)]

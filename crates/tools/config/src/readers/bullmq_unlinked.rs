@@ -1,9 +1,9 @@
 //! A call that adds a BullMQ job to a queue that could not be identified, such as one that comes through a wrapper.
 
-use crate::expression::unknown;
-use crate::program::{Statement, option, spread};
-use crate::source::{SourceFile, Span};
-use crate::spelling::{Spelling, misspelled, spellings};
+use crate::input::source::{SourceFile, Span};
+use crate::parse::expression::unknown;
+use crate::parse::program::{Statement, option, spread};
+use crate::readers::spelling::{Spelling, misspelled, spellings};
 use crate::tree::{Node, Value};
 
 pub(super) const JOB_OPTIONS: &[Spelling] = spellings!["attempts", "backoff", "removeOnFail"];

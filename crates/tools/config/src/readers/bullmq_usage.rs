@@ -1,7 +1,7 @@
 //! Decides whether a JavaScript or TypeScript file uses BullMQ.
 
-use crate::program::{self, Language, Visit, walk};
-use crate::source::{SourceFile, Sources};
+use crate::input::source::{SourceFile, Sources};
+use crate::parse::program::{self, Language, Visit, walk};
 use syntax::ast::{Entry, Expr, ExprKind, Module, StmtKind};
 
 /// Whether a file uses BullMQ. An unparsable file counts if its text suggests so, so that it is reported as not checked.

@@ -1,8 +1,8 @@
 //! The names of Celery's settings. Which name works depends on where it is written.
 
-use crate::program::{Guard, Reference, SPREAD};
-use crate::source::Span;
-use crate::spelling::resembles;
+use crate::input::source::Span;
+use crate::parse::program::{Guard, Reference, SPREAD};
+use crate::readers::spelling::resembles;
 use crate::tree::{Node, Value};
 
 pub(super) const TRANSPORT_OPTIONS: &str = "broker_transport_options";

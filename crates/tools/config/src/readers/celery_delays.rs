@@ -1,8 +1,8 @@
 //! Finds how long Celery's tasks wait before they run: countdowns, ETAs and retry delays, in seconds.
 
 use crate::collect::CollectTree as _;
-use crate::expression::unknown;
-use crate::program::{self, Given, Program, Role, Statement, Visit, option, path_of, walk};
+use crate::parse::expression::unknown;
+use crate::parse::program::{self, Given, Program, Role, Statement, Visit, option, path_of, walk};
 use crate::tree::{Node, Value};
 use std::collections::BTreeMap;
 use syntax::ast::{Expr, ExprKind};

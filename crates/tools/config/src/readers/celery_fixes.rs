@@ -1,10 +1,10 @@
 //! Writes Celery fixes as valid Python, with the names that Celery honors at the place of the edit.
 
 use super::celery_config::{Found, Site, TRANSPORT_OPTIONS};
-use crate::edit::{Edit, Patch, Remedy, indent, line_end};
-use crate::program::{SPREAD, option};
-use crate::source::Sources;
-use crate::spelling::resembles;
+use crate::fixes::edit::{Edit, Patch, Remedy, indent, line_end};
+use crate::input::source::Sources;
+use crate::parse::program::{SPREAD, option};
+use crate::readers::spelling::resembles;
 use crate::tree::{Member, Node, Value};
 
 /// Edits the settings of an app or a task.

@@ -4,9 +4,9 @@ use super::celery_config::{Found, Holder, Site};
 use super::celery_module::Module;
 use super::celery_tasks::program_at;
 use crate::error::{ErrorKind, MAX_NESTING};
-use crate::program::{self, DefinitionKind, Language, SPREAD, is_module};
-use crate::relevance::base_name;
-use crate::source::{Sources, Span};
+use crate::input::relevance::base_name;
+use crate::input::source::{Sources, Span};
+use crate::parse::program::{self, DefinitionKind, Language, SPREAD, is_module};
 use crate::tree::Node;
 
 /// The kind of object that an app loads its settings from.

@@ -5,11 +5,11 @@ use super::celery_delays::{delays, retry_delay};
 use super::celery_tasks::{Task, program_at};
 use super::celery_usage::{Names, Schedule, creates_app};
 use crate::collect::CollectTree as _;
-use crate::program::{
+use crate::input::source::{FileId, SourceFile, Sources, Span};
+use crate::parse::program::{
     self, DefinitionKind, Given, Guard, Language, Program, Reference, SPREAD, Statement, Visit, is_framework,
     is_read_only, option, spread, walk,
 };
-use crate::source::{FileId, SourceFile, Sources, Span};
 use crate::tree::{Member, Node, Value};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;

@@ -6,8 +6,8 @@ use super::celery_module::Module;
 use super::celery_stars::{Expansion, base_classes, is_combining};
 use super::celery_tasks::Task;
 use crate::error::{ErrorKind, MAX_NESTING};
-use crate::program::{self, Language, Reference, SPREAD, is_module, nearest};
-use crate::source::{SourceFile, Sources, Span};
+use crate::input::source::{SourceFile, Sources, Span};
+use crate::parse::program::{self, Language, Reference, SPREAD, is_module, nearest};
 use std::collections::BTreeSet;
 
 /// The settings of an app, and the tasks that run with them.

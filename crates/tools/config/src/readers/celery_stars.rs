@@ -4,8 +4,8 @@ use super::celery::is_celery;
 use super::celery_config::{Found, Site, unresolved};
 use super::celery_module::Module;
 use crate::collect::CollectTree as _;
-use crate::program::{self, Given, Language, Program, SPREAD, StarImport};
-use crate::source::{FileId, SourceFile, Sources};
+use crate::input::source::{FileId, SourceFile, Sources};
+use crate::parse::program::{self, Given, Language, Program, SPREAD, StarImport};
 use crate::tree::{Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -2,10 +2,10 @@
 
 use super::celery_config::{DECORATORS, Found, Site, entries, unresolved};
 use super::celery_delays::sent_option;
-use crate::program::{
+use crate::input::source::{FileId, Sources, Span};
+use crate::parse::program::{
     self, Definition, DefinitionKind, Given, Language, Program, Reference, Role, Statement,
 };
-use crate::source::{FileId, Sources, Span};
 use crate::tree::{Node, Value};
 use std::rc::Rc;
 

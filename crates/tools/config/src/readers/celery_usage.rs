@@ -2,8 +2,8 @@
 
 use super::celery_config::intended;
 use crate::collect::CollectTree as _;
-use crate::program::{Given, Guard, Program, Reference, Role, Statement, Visit, is_framework, walk};
-use crate::source::Span;
+use crate::input::source::Span;
+use crate::parse::program::{Given, Guard, Program, Reference, Role, Statement, Visit, is_framework, walk};
 use std::collections::{BTreeMap, BTreeSet};
 use syntax::ast::{Expr, ExprKind, Stmt, StmtKind};
 

@@ -1,10 +1,10 @@
 //! Decides which value a Celery setting has, of all that the project assigns to it.
 
 use super::celery_config::{Found, Site, TRANSPORT_OPTIONS};
-use crate::expression::unknown;
-use crate::program::{self, SPREAD, option, survivors};
-use crate::relevance::limits_celery;
-use crate::source::{SourceFile, Sources, Span};
+use crate::input::relevance::limits_celery;
+use crate::input::source::{SourceFile, Sources, Span};
+use crate::parse::expression::unknown;
+use crate::parse::program::{self, SPREAD, option, survivors};
 use crate::tree::{Node, Value};
 
 /// Each assignment that can decide a setting, from the last to the first. `None` means Celery's default.

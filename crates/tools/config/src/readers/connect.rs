@@ -2,16 +2,16 @@
 
 use super::{Reader, Scope};
 use crate::analysis::{Answer, AnswerKind};
-use crate::edit::{Edit, Group, Patch, Remedy, Syntax, beside};
-use crate::fact::{Answers, Fact};
+use crate::check::order::Behavior;
+use crate::fixes::edit::{Edit, Group, Patch, Remedy, Syntax, beside};
+use crate::input::source::{SourceFile, Span};
+use crate::model::fact::{Answers, Fact};
+use crate::model::setting::SettingId;
 use crate::model::{Ask, QueueModel};
-use crate::order::Behavior;
-use crate::properties;
+use crate::parse::properties;
 use crate::readers::Context;
+use crate::readers::spelling::{Spelling, spellings};
 use crate::rules::{no_letters, poison_blocks};
-use crate::setting::SettingId;
-use crate::source::{SourceFile, Span};
-use crate::spelling::{Spelling, spellings};
 use crate::tree::{Member, Node, Value};
 use crate::{Assumption, Severity};
 

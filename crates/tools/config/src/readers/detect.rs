@@ -5,10 +5,10 @@ use super::{
     spring, terraform,
 };
 use crate::error::{ErrorKind, SyntaxError};
-use crate::relevance::{FileType, declares_amqp_queue, is_cdk, limits_celery, mentions_process};
-use crate::source::{SourceFile, Sources};
+use crate::input::relevance::{FileType, declares_amqp_queue, is_cdk, limits_celery, mentions_process};
+use crate::input::source::{SourceFile, Sources};
+use crate::parse::{hcl, properties};
 use crate::tree::Node;
-use crate::{hcl, properties};
 
 /// The readers for a file: usually one, but each document of a YAML stream may need its own.
 pub(crate) fn detect(file: &SourceFile, sources: &Sources) -> Result<Vec<&'static Reader>, SyntaxError> {

@@ -1,9 +1,9 @@
 //! Decides which Java, Kotlin and Ruby code certainly runs. Conditions are never evaluated.
 
 use crate::collect::CollectTree as _;
-use crate::program::{Visit, walk};
-use crate::relevance::base_name;
-use crate::source::{self, Sources};
+use crate::input::relevance::base_name;
+use crate::input::source::{self, Sources};
+use crate::parse::program::{Visit, walk};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use syntax::ast::{Expr, ExprKind, Module, Span, Stmt, StmtKind};

@@ -1,7 +1,7 @@
 //! Rates the findings of job libraries, where many risks are documented defaults or deliberate choices.
 
-use crate::fact::Fact;
 use crate::model::QueueModel;
+use crate::model::fact::Fact;
 use crate::rules::{letters_expire, no_letters, one_try, run_outlives_lease, wait_outlives_lease};
 use crate::{Assumption, SettingId, Severity, Text};
 

@@ -1,5 +1,10 @@
 //! One reader per config format. A reader knows the format's names, defaults and syntax.
 
+pub(crate) mod aws;
+pub(crate) mod pattern;
+pub(crate) mod parking;
+pub(crate) mod spelling;
+
 mod detect;
 mod terraform;
 mod cloudformation;
@@ -48,9 +53,9 @@ pub(crate) use serverless::{is_included, missing_includes};
 pub(crate) use sidekiq_processes::Processes as SidekiqProcesses;
 pub(crate) use terraform::{VariableFiles, find_shared_dlqs, unused_variable_files};
 
+use crate::input::source::{SourceFile, Sources};
 use crate::model::QueueModel;
-use crate::program::{self, Language};
-use crate::source::{SourceFile, Sources};
+use crate::parse::program::{self, Language};
 use crate::{Answers, Bounds, Error};
 
 pub(crate) struct Reader {
@@ -76,8 +81,8 @@ pub(crate) struct Context<'a> {
     /// All inputs, including those of other systems.
     pub(crate) sources: &'a Sources,
     pub(crate) answers: &'a Answers,
-    pub(crate) handlers: &'a crate::aws::HandlerIndex,
-    pub(crate) shared_dlqs: &'a crate::aws::SharedDlqs,
+    pub(crate) handlers: &'a crate::readers::aws::HandlerIndex,
+    pub(crate) shared_dlqs: &'a crate::readers::aws::SharedDlqs,
     pub(crate) sidekiq_deployments: &'a Sources,
     pub(crate) bounds: Bounds,
     pub(crate) regex: crate::RegexEngine,
@@ -94,7 +99,7 @@ impl Reader {
             files.first().and_then(|it| context.sources.take_exceeded(it)).map_or(models, Err)
         };
         let mut models: Vec<_> = read(context)?;
-        crate::scoped_answers::apply(&mut models, files, context, read)?;
+        crate::input::scoped_answers::apply(&mut models, files, context, read)?;
         Ok(models)
     }
 

@@ -1,8 +1,8 @@
 //! Recognizes a queue in which an application keeps its own failures.
 
-use crate::fact::Answers;
+use crate::check::order::Behavior;
+use crate::model::fact::Answers;
 use crate::model::{Ask, QueueModel};
-use crate::order::Behavior;
 use crate::rules::{no_letters, poison_blocks};
 use crate::{Answer, AnswerKind, Assumption, Text};
 

@@ -4,17 +4,17 @@ use super::rabbitmq_broker::{Broker, Queue, QueueType, Route, field, list, vhost
 use super::rabbitmq_fixes::Fixes;
 use super::rabbitmq_spelling::{self, POLICY_KEYS};
 use super::{Context, Reader, Scope};
-use crate::edit::{Edit, Patch, Remedy, Syntax};
-use crate::fact::Fact;
+use crate::check::order::{Behavior, Hazard};
+use crate::fixes::edit::{Edit, Patch, Remedy, Syntax};
+use crate::input::source::SourceFile;
+use crate::model::fact::Fact;
 use crate::model::{Ask, QueueModel};
-use crate::order::{Behavior, Hazard};
-use crate::parking::{self, Purpose};
+use crate::readers::parking::{self, Purpose};
+use crate::readers::spelling::misspelled;
 use crate::rules::{
     auto_delete_queue, expiring_queue, letters_at_most_once, letters_expire, letters_nowhere,
     looking_deletes, no_letters, non_durable_queue, one_try, poison_loops,
 };
-use crate::source::SourceFile;
-use crate::spelling::misspelled;
 use crate::tree::Node;
 use crate::{Answer, AnswerKind, Applicability, Assumption, Bounds, Measure, SettingId, Severity, Text};
 use std::collections::BTreeSet;

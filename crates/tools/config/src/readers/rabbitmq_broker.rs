@@ -2,8 +2,8 @@
 
 use super::rabbitmq_index::{Bindings, Policies};
 use crate::collect::CollectTree as _;
-use crate::fact::{Answers, Fact};
-use crate::pattern::{RegexEngine, routes};
+use crate::model::fact::{Answers, Fact};
+use crate::readers::pattern::{RegexEngine, routes};
 use crate::tree::Node;
 use std::collections::{BTreeMap, BTreeSet};
 

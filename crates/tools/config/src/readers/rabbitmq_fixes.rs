@@ -1,8 +1,8 @@
 //! Edits to RabbitMQ definitions. They prefer policies, because an existing queue's arguments cannot be changed.
 
 use super::rabbitmq_broker::{Broker, DELIVERY_LIMIT, Queue, QueueType, field, priority};
-use crate::edit::{Edit, Group, Patch, Remedy, Syntax, indent};
-use crate::risk;
+use crate::fixes::edit::{Edit, Group, Patch, Remedy, Syntax, indent};
+use crate::fixes::risk;
 use crate::tree::{Node, Value};
 
 /// A key and its value as JSON.

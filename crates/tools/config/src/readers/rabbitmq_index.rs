@@ -2,7 +2,7 @@
 
 use super::rabbitmq_broker::{field, is_placeholder, vhost};
 use crate::collect::CollectTree as _;
-use crate::pattern::{Pattern, RegexEngine, literal_prefix};
+use crate::readers::pattern::{Pattern, RegexEngine, literal_prefix};
 use crate::tree::Node;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -2,8 +2,8 @@
 
 use super::rabbitmq_broker::Queue;
 use crate::model::QueueModel;
+use crate::readers::spelling::{Spelling, misspelled, resembles, spellings};
 use crate::rules::ignored_setting::Cause;
-use crate::spelling::{Spelling, misspelled, resembles, spellings};
 use crate::tree::Node;
 
 const ARGUMENTS: &[Spelling] = spellings![

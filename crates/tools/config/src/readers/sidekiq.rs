@@ -6,17 +6,17 @@ use super::sidekiq_options::{Options, Timing, Values};
 use super::{Reader, Scope, applications, job_severity, sidekiq_routing};
 use crate::Assumption;
 use crate::analysis::{Answer, AnswerKind, Measure};
-use crate::caveat::SIDEKIQ_ENVIRONMENT;
-use crate::edit::{Edit, Patch, Remedy};
-use crate::fact::Fact;
+use crate::check::order::{Behavior, Hazard};
+use crate::fixes::edit::{Edit, Patch, Remedy};
+use crate::input::relevance::base_name;
+use crate::input::source::{SourceFile, Sources, Span};
+use crate::model::caveat::SIDEKIQ_ENVIRONMENT;
+use crate::model::fact::Fact;
+use crate::model::setting::SettingId;
 use crate::model::{Ask, QueueModel};
-use crate::order::{Behavior, Hazard};
-use crate::program::{Language, parse};
+use crate::parse::program::{Language, parse};
 use crate::readers::Context;
-use crate::relevance::base_name;
 use crate::rules::no_letters;
-use crate::setting::SettingId;
-use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
 
 pub(super) static READER: Reader = Reader {

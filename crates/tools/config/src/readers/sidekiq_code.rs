@@ -3,8 +3,10 @@
 use super::flow::Flow;
 use super::sidekiq_options::{Options, Setting, Timing, Values};
 use crate::error::{ErrorKind, MAX_NESTING};
-use crate::program::{self, Definition, DefinitionKind, Given, Language, Statement, Visit, path_of, walk};
-use crate::source::{SourceFile, Sources, Span};
+use crate::input::source::{SourceFile, Sources, Span};
+use crate::parse::program::{
+    self, Definition, DefinitionKind, Given, Language, Statement, Visit, path_of, walk,
+};
 use crate::tree::{Member, Node, Value};
 use std::collections::BTreeMap;
 use syntax::ast::{Expr, ExprKind, Module};

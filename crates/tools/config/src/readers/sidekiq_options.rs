@@ -2,11 +2,11 @@
 //!
 //! A value is known only if the code that sets it certainly runs, and nothing that might change it follows.
 
-use crate::edit::{Edit, Patch, Remedy};
-use crate::program::option;
+use crate::fixes::edit::{Edit, Patch, Remedy};
+use crate::input::source::Span;
+use crate::parse::program::option;
+use crate::readers::spelling::{Spelling, spellings};
 use crate::rules::ignored_setting::{Cause, IgnoredSetting};
-use crate::source::Span;
-use crate::spelling::{Spelling, spellings};
 use crate::tree::{Member, Node, Value};
 
 /// The most uncertain values that are kept for one option.

@@ -10,17 +10,18 @@ use super::spring_config::{
 use super::spring_consumer::{Choice, OnMalformed};
 use super::spring_source::Source;
 use super::{Context, Reader, Scope};
-use crate::caveat::{HANDLER_SCOPE, PLACEHOLDER_DEFAULT};
-use crate::edit::{Patch, Remedy};
-use crate::fact::{Answers, Fact};
+use crate::check::order::{Behavior, Hazard};
+use crate::fixes::edit::{Patch, Remedy};
+use crate::input::layout;
+use crate::input::relevance::base_name;
+use crate::input::source::{SourceFile, Sources, Span};
+use crate::model::caveat::{HANDLER_SCOPE, PLACEHOLDER_DEFAULT};
+use crate::model::fact::{Answers, Fact};
 use crate::model::{Ask, QueueModel};
-use crate::order::{Behavior, Hazard};
-use crate::program::{self, Language};
-use crate::relevance::base_name;
+use crate::parse::program::{self, Language};
 use crate::rules::{no_letters, one_try, poison_blocks, poison_loops};
-use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
-use crate::{Answer, AnswerKind, Assumption, Measure, SettingId, Severity, Text, layout};
+use crate::{Answer, AnswerKind, Assumption, Measure, SettingId, Severity, Text};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 

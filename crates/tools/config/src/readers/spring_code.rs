@@ -2,9 +2,9 @@
 
 use super::spring_objects::{Effect, Lookup, Property, Usage, Values};
 use super::spring_source::{Call, Source, receiver, simple_name};
-use crate::edit::Edit;
-use crate::program::{Visit, path_of, walk};
-use crate::source::Span;
+use crate::fixes::edit::Edit;
+use crate::input::source::Span;
+use crate::parse::program::{Visit, path_of, walk};
 use crate::tree::Node;
 use syntax::ast::{Expr, ExprKind, Stmt, StmtKind};
 

@@ -1,8 +1,8 @@
 //! Looks up settings in Spring Boot's properties and YAML.
 
-use crate::expression::unknown;
-use crate::relevance::base_name;
-use crate::source::{SourceFile, Sources, Span};
+use crate::input::relevance::base_name;
+use crate::input::source::{SourceFile, Sources, Span};
+use crate::parse::expression::unknown;
 use crate::tree::{Node, Value};
 
 /// Common names for the delay between attempts in an application's custom properties.
@@ -38,7 +38,7 @@ pub(super) fn configs(file: &SourceFile, sources: &Sources) -> Vec<Config> {
 
 /// Splits a properties file into documents at `#---` or `!---`, as Spring Boot does.
 fn properties_documents(file: &SourceFile) -> Vec<Node> {
-    let (root, mut end) = (crate::properties::read(file), 0);
+    let (root, mut end) = (crate::parse::properties::read(file), 0);
     let lines = file.text().split_inclusive('\n').filter_map(|line| {
         end += line.len();
         matches!(line.trim_end(), "#---" | "!---").then_some(end)

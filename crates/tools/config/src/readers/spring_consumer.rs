@@ -3,9 +3,9 @@
 use super::spring_code::LOG_METHODS;
 use super::spring_objects::{Effect, Lookup, Property, Usage, Values};
 use super::spring_source::{Call, Source, receiver, simple_name};
-use crate::expression::unknown;
-use crate::program::{Visit, walk};
-use crate::source::Span;
+use crate::input::source::Span;
+use crate::parse::expression::unknown;
+use crate::parse::program::{Visit, walk};
 use crate::tree::{Node, Value};
 use syntax::ast::{Expr, ExprKind};
 

@@ -4,7 +4,7 @@
 //! object is listed, so one that is not understood makes the value unknown.
 
 use super::spring_source::{Call, MAX_STEPS, Source, own_name, receiver, returned, simple_name};
-use crate::program::{Visit, walk};
+use crate::parse::program::{Visit, walk};
 use std::collections::{BTreeMap, BTreeSet};
 use syntax::ast::{Expr, ExprKind, Stmt, StmtKind};
 

@@ -3,8 +3,8 @@
 use super::flow::Flow;
 use super::spring_objects::Uses;
 use crate::collect::CollectTree as _;
-use crate::program::{self, Language, Program, Visit, is_module, nearest, walk};
-use crate::source::{SourceFile, Sources, Span};
+use crate::input::source::{SourceFile, Sources, Span};
+use crate::parse::program::{self, Language, Program, Visit, is_module, nearest, walk};
 use crate::tree::{Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use syntax::ast::{self, Declaration, Entry, Expr, ExprKind, Function, Stmt, StmtKind};

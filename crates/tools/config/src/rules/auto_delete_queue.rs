@@ -1,7 +1,7 @@
 //! Rule: the queue is deleted with its last consumer.
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
-use crate::edit::Remedy;
+use crate::fixes::edit::Remedy;
 use crate::{Applicability, SettingId};
 
 pub(crate) static RULE: Rule = Rule {

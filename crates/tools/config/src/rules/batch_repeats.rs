@@ -2,10 +2,10 @@
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
 use crate::Assumption;
-use crate::edit::Remedy;
-use crate::fix::Applicability;
-use crate::order::Hazard;
-use crate::setting::SettingId;
+use crate::check::order::Hazard;
+use crate::fixes::edit::Remedy;
+use crate::fixes::fix::Applicability;
+use crate::model::setting::SettingId;
 
 pub(crate) static RULE: Rule = Rule {
     id: "batch_repeats",
@@ -50,7 +50,7 @@ fn check(queue: &Queue) -> Vec<Violation> {
         let is_partial = queue.model.fact(SettingId::PartialBatchResponse).known() == Some(1);
         // An explicit batch size that equals the default counts as the default.
         let is_default =
-            !is_partial && queue.model.fact(SettingId::BatchSize).known() == Some(crate::aws::BATCH);
+            !is_partial && queue.model.fact(SettingId::BatchSize).known() == Some(crate::readers::aws::BATCH);
         Violation {
             assumptions: if is_partial { Vec::new() } else { vec![NOT_IDEMPOTENT] },
             span: queue.span_of(SettingId::BatchSize).or(queue.model.consumer_span),

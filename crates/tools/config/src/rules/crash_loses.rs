@@ -2,10 +2,10 @@
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
 use crate::Assumption;
-use crate::edit::Remedy;
-use crate::fix::Applicability;
-use crate::order::Hazard;
-use crate::setting::SettingId;
+use crate::check::order::Hazard;
+use crate::fixes::edit::Remedy;
+use crate::fixes::fix::Applicability;
+use crate::model::setting::SettingId;
 
 pub(crate) static RULE: Rule = Rule {
     id: "crash_loses",

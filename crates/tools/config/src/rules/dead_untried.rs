@@ -1,10 +1,10 @@
 //! Rule: throttled messages move to the DLQ.
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
-use crate::edit::Remedy;
-use crate::fix::Applicability;
-use crate::order::Hazard;
-use crate::setting::SettingId;
+use crate::check::order::Hazard;
+use crate::fixes::edit::Remedy;
+use crate::fixes::fix::Applicability;
+use crate::model::setting::SettingId;
 
 pub(crate) static RULE: Rule = Rule {
     id: "dead_untried",

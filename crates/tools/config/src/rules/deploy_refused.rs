@@ -2,9 +2,9 @@
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
 use crate::Diagnostic;
-use crate::aws::Limit;
-use crate::fix::Applicability;
-use crate::setting::SettingId;
+use crate::fixes::fix::Applicability;
+use crate::model::setting::SettingId;
+use crate::readers::aws::Limit;
 
 pub(crate) static RULE: Rule = Rule {
     id: "deploy_refused",

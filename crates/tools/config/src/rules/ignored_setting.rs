@@ -1,9 +1,9 @@
 //! Rule: a setting has no effect.
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
-use crate::edit::Patch;
-use crate::fix::Applicability;
-use crate::source::Span;
+use crate::fixes::edit::Patch;
+use crate::fixes::fix::Applicability;
+use crate::input::source::Span;
 
 pub(crate) static RULE: Rule = Rule {
     id: "ignored_setting",

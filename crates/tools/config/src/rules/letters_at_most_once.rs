@@ -1,9 +1,9 @@
 //! Rule: dead-lettering is at-most-once.
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
-use crate::edit::Remedy;
-use crate::fix::Applicability;
-use crate::order::Hazard;
+use crate::check::order::Hazard;
+use crate::fixes::edit::Remedy;
+use crate::fixes::fix::Applicability;
 
 pub(crate) static RULE: Rule = Rule {
     id: "letters_at_most_once",

@@ -1,7 +1,7 @@
 //! Rule: dead letters are unroutable.
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
-use crate::order::Hazard;
+use crate::check::order::Hazard;
 
 pub(crate) static RULE: Rule = Rule {
     id: "letters_nowhere",

@@ -1,9 +1,9 @@
 //! Rule: inspecting the DLQ deletes messages.
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
-use crate::edit::Remedy;
-use crate::fix::Applicability;
-use crate::order::Hazard;
+use crate::check::order::Hazard;
+use crate::fixes::edit::Remedy;
+use crate::fixes::fix::Applicability;
 
 pub(crate) static RULE: Rule = Rule {
     id: "looking_deletes",

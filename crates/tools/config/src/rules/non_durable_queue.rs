@@ -1,7 +1,7 @@
 //! Rule: the queue is not durable.
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
-use crate::edit::Remedy;
+use crate::fixes::edit::Remedy;
 use crate::{Applicability, SettingId};
 
 pub(crate) static RULE: Rule = Rule {

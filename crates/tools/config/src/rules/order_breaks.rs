@@ -1,8 +1,8 @@
 //! Rule: the DLQ breaks message order.
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
-use crate::order::Hazard;
-use crate::setting::SettingId;
+use crate::check::order::Hazard;
+use crate::model::setting::SettingId;
 
 pub(crate) static RULE: Rule = Rule {
     id: "order_breaks",

@@ -1,10 +1,10 @@
 //! Rule: queue limits delete messages.
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
-use crate::edit::Remedy;
-use crate::fix::Applicability;
-use crate::order::Hazard;
-use crate::setting::SettingId;
+use crate::check::order::Hazard;
+use crate::fixes::edit::Remedy;
+use crate::fixes::fix::Applicability;
+use crate::model::setting::SettingId;
 
 pub(crate) static RULE: Rule = Rule {
     id: "overflow_deletes",

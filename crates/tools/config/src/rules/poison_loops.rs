@@ -2,9 +2,9 @@
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
 use crate::SettingId;
-use crate::edit::Remedy;
-use crate::fix::Applicability;
-use crate::order::Hazard;
+use crate::check::order::Hazard;
+use crate::fixes::edit::Remedy;
+use crate::fixes::fix::Applicability;
 
 pub(crate) static RULE: Rule = Rule {
     id: "poison_loops",

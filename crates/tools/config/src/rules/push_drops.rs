@@ -2,10 +2,10 @@
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
 use crate::Assumption;
-use crate::aws::Trigger;
-use crate::edit::Remedy;
-use crate::fix::Applicability;
-use crate::order::Hazard;
+use crate::check::order::Hazard;
+use crate::fixes::edit::Remedy;
+use crate::fixes::fix::Applicability;
+use crate::readers::aws::Trigger;
 
 pub(crate) static RULE: Rule = Rule {
     id: "push_drops",

@@ -1,7 +1,7 @@
 //! Rule: SNS, EventBridge and S3 cannot deliver to a queue that is encrypted with the AWS managed key.
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
-use crate::aws::Sender;
+use crate::readers::aws::Sender;
 
 pub(crate) static RULE: Rule = Rule {
     id: "sns_managed_key",

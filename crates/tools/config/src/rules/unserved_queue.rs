@@ -45,7 +45,7 @@ const IMPLICIT_DEFAULT: Text = Text {
 /// How a job selects a queue that no process serves: by name at this span, or by default.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Unserved {
-    Named(crate::source::Span),
+    Named(crate::input::source::Span),
     Default,
 }
 

@@ -1,9 +1,9 @@
 //! The input and output of a rule's check.
 
-use crate::edit::{Patch, Remedy};
+use crate::check::order::{Found, Hazard};
+use crate::fixes::edit::{Patch, Remedy};
+use crate::input::source::Span;
 use crate::model::{Qualifier, QueueModel};
-use crate::order::{Found, Hazard};
-use crate::source::Span;
 use crate::{Applicability, Assumption, Bounds, Measure, SettingId, Severity, Step, Text};
 
 /// The queue that is being checked.

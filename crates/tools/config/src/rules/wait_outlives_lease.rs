@@ -1,11 +1,11 @@
 //! Rule: a delayed start causes duplicates.
 
 use super::{Example, Harm, Queue, Rule, Severity, Text, Violation};
-use crate::edit::Remedy;
-use crate::fix::Applicability;
-use crate::order::Hazard;
+use crate::check::order::Hazard;
+use crate::fixes::edit::Remedy;
+use crate::fixes::fix::Applicability;
+use crate::model::setting::SettingId;
 use crate::readers::is_aws;
-use crate::setting::SettingId;
 use crate::{Assumption, Bounds};
 
 pub(crate) static RULE: Rule = Rule {

@@ -1,6 +1,6 @@
 //! The baseline: known findings that a project has accepted, so that only new ones fail a run.
 
-use crate::source::normalize;
+use crate::input::source::normalize;
 use crate::{Analysis, Diagnostic, QueueReport, Rule, Severity};
 use serde::{Deserialize, Deserializer, Serialize, de};
 use std::collections::BTreeSet;

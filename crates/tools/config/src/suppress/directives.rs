@@ -5,7 +5,7 @@
 
 use crate::collect::CollectTree as _;
 use crate::error::SyntaxError;
-use crate::source::{SourceFile, Sources};
+use crate::input::source::{SourceFile, Sources};
 use crate::{Error, ErrorKind, Location, Rule};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

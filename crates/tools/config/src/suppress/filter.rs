@@ -1,12 +1,12 @@
 //! Decides which findings and errors are reported.
 
 use crate::collect::CollectTree as _;
-use crate::declaration::{declares_queue, has_queue_resource};
-use crate::directives::Directives;
-use crate::layout::{Layout, Role, common_path};
+use crate::input::declaration::{declares_queue, has_queue_resource};
+use crate::input::layout::{Layout, Role, common_path};
+use crate::input::relevance::{FileType, mentions_queue, names_queue_system};
+use crate::input::source::{SourceFile, Sources, normalize};
 use crate::readers::{Context, is_application, is_included};
-use crate::relevance::{FileType, mentions_queue, names_queue_system};
-use crate::source::{SourceFile, Sources, normalize};
+use crate::suppress::directives::Directives;
 use crate::{
     Analysis, Assumption, Diagnostic, ErrorKind, Harm, Input, Location, Options, Severity, Text, rules,
 };

@@ -3,9 +3,9 @@
 //! The two share an ancestor but parse lists differently: a character that one rejects, the other may skip, and then start the
 //! job at an unintended time. This file only checks acceptance; `entry.rs` parses what a line means.
 
-use super::entry::{NICKNAMES, empty_variable, variable};
-use super::field::Field;
-use super::times::FIELDS;
+use crate::parse::entry::{NICKNAMES, empty_variable, variable};
+use crate::parse::field::Field;
+use crate::parse::times::FIELDS;
 use serde::Serialize;
 
 /// The cron implementations on most Linux machines.

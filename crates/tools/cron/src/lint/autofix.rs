@@ -1,9 +1,9 @@
 //! Fixes a crontab automatically, so that cron accepts it and the exported file can be installed.
 
-use super::cron::Cron;
-use super::finding::is_data;
-use super::look_alike;
-use super::table::Crontab;
+use crate::lint::acceptance::Cron;
+use crate::lint::finding::is_data;
+use crate::lint::look_alike;
+use crate::parse::table::Crontab;
 use serde::Serialize;
 
 /// A kind of automatic fix that makes cron accept the file.

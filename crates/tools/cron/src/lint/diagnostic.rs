@@ -1,7 +1,7 @@
 //! Diagnostics: what is wrong with a schedule, and what the analysis could not apply.
 
-use crate::field::Field;
-use crate::field_error::FieldErrorCode;
+use crate::parse::field::Field;
+use crate::parse::field_error::FieldErrorCode;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Display;

@@ -1,12 +1,12 @@
 //! Reports how much of a crontab each cron implementation runs, and finds likely mistakes in the file.
 
-use super::cron::Cron;
-use super::diagnostic::{Certainty, Diagnostic, Severity};
-use super::entry::{Entry, empty_variable, text, variable, word};
-use super::field::Field;
-use super::invisible;
-use super::table::Crontab;
-use super::user_column::{is_common_user, lacks_user};
+use crate::lint::acceptance::Cron;
+use crate::lint::diagnostic::{Certainty, Diagnostic, Severity};
+use crate::lint::invisible;
+use crate::lint::user_column::{is_common_user, lacks_user};
+use crate::parse::entry::{Entry, empty_variable, text, variable, word};
+use crate::parse::field::Field;
+use crate::parse::table::Crontab;
 use serde::Serialize;
 
 /// How much of a crontab a cron implementation runs.

@@ -1,7 +1,7 @@
 //! Judges the invisible characters and Unicode spaces in a command. The shell does not split words at them, but text can need them.
 
-use crate::diagnostic::Certainty;
-use crate::look_alike;
+use crate::lint::diagnostic::Certainty;
+use crate::lint::look_alike;
 
 /// How many levels of `sh -c '…'` are read as commands.
 const MAX_SCRIPT_DEPTH: usize = 2;

@@ -1,6 +1,6 @@
 //! Detects and fixes Unicode look-alikes of cron's characters, which word processors, web pages and spreadsheets introduce.
 
-use super::field_error::FieldErrorCode;
+use crate::parse::field_error::FieldErrorCode;
 use std::ops::Range;
 
 /// The ASCII equivalent of a look-alike character, or `None` for any other character.

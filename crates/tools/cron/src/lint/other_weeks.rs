@@ -1,6 +1,6 @@
 //! Reports the jobs for which the analyzed week does not stand for every week, so that a load limit is not fully checked.
 
-use crate::plan::Plan;
+use crate::reschedule::plan::Plan;
 use crate::{Diagnostic, File, Job, Recurrence, Week};
 
 /// With a load limit, adds a doubt for each job whose runs depend on the date.

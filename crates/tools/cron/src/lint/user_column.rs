@@ -1,6 +1,6 @@
 //! Tells a user name from a command, in the word that follows a crontab's schedule.
 
-use crate::diagnostic::Certainty;
+use crate::lint::diagnostic::Certainty;
 
 /// Common user names that are unlikely to be the name of a program.
 const USERS: &str = "root daemon nobody www-data www apache nginx http caddy ubuntu debian centos fedora rocky ec2-user \

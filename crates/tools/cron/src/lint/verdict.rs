@@ -8,7 +8,7 @@
 //!
 //! A diagnostic that rests on a guess is a doubt, whatever its code is. It does not fail a named file either.
 
-use crate::template_tags::is_template;
+use crate::parse::template_tags::is_template;
 use crate::{Diagnostic, File, Severity, System};
 
 /// Separated by white space. A code that is missing here never fails a directory.

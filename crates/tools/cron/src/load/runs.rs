@@ -1,9 +1,9 @@
 //! Turns scheduled times into runs, by applying clock changes, suspension and the concurrency policy.
 
-use crate::job::{ConcurrencyPolicy, Policy};
-use crate::slot::Slot;
-use crate::times::{Outcome, Times};
-use crate::zone::Stretch;
+use crate::load::slot::Slot;
+use crate::load::zone::Stretch;
+use crate::parse::job::{ConcurrencyPolicy, Policy};
+use crate::parse::times::{Outcome, Times};
 use std::collections::BTreeMap;
 use std::ops::Range;
 

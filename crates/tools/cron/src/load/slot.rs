@@ -1,7 +1,7 @@
 //! Numbers the jobs of several files, so that they can share one week.
 
-use crate::entry::Entry;
-use crate::table::Crontab;
+use crate::parse::entry::Entry;
+use crate::parse::table::Crontab;
 use std::collections::BTreeSet;
 
 /// A job, with its position among all inputs.

@@ -1,11 +1,11 @@
 //! Finds a job's next start times, even if they are years away.
 
-use crate::date::{DAY, Date};
-use crate::recurrence::values;
-use crate::runs::due;
-use crate::slot::Slot;
-use crate::times::{EVERY_YEAR, Times};
-use crate::zone::{Kind, Stretch, Zone, ZoneLookup, is_capitalized};
+use crate::load::date::{DAY, Date};
+use crate::load::runs::due;
+use crate::load::slot::Slot;
+use crate::load::zone::{Kind, Stretch, Zone, ZoneLookup, is_capitalized};
+use crate::parse::recurrence::values;
+use crate::parse::times::{EVERY_YEAR, Times};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 //! A week's load as serializable data, for display.
 
-use super::date::Date;
-use super::week::{Peak, Starts, Touched, Week};
+use crate::load::date::Date;
+use crate::load::week::{Peak, Starts, Touched, Week};
 use serde::Serialize;
 
 /// One day of the analyzed week.

@@ -1,13 +1,13 @@
 //! Computes a week's load per minute: each job's share, the peaks, and the jobs that a clock change affects.
 
-use super::date::DAY;
-use super::occupancy::{BusySpan, busy_spans};
-use super::refusal::Refusal;
-use super::runs::{Groups, Runs, due};
-use super::slot::{Slot, slots, zone_names};
-use super::table::Crontab;
-use super::times::{Outcome, Times};
-use super::zone::{Clocks, Kind, Stretch};
+use crate::load::date::DAY;
+use crate::load::occupancy::{BusySpan, busy_spans};
+use crate::load::runs::{Groups, Runs, due};
+use crate::load::slot::{Slot, slots, zone_names};
+use crate::load::zone::{Clocks, Kind, Stretch};
+use crate::parse::table::Crontab;
+use crate::parse::times::{Outcome, Times};
+use crate::refusal::Refusal;
 use serde::Serialize;
 
 /// A job's duration, weight and pinning, as supplied by the caller.

@@ -1,6 +1,6 @@
 //! Time zones as lists of UTC offsets, and the wall-clock minutes that a clock change skips or repeats.
 
-use super::refusal::Refusal;
+use crate::refusal::Refusal;
 use jiff::{Timestamp, civil, tz::Offset};
 use std::ops::Range;
 

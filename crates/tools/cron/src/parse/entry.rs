@@ -1,10 +1,10 @@
 //! Parses one line of a crontab: a variable assignment, or a job entry.
 
-use super::field::Field;
-use super::field_error::{FieldError, FieldErrorCode};
-use super::job::Policy;
-use super::look_alike;
-use super::times::{FIELDS, Times};
+use crate::lint::look_alike;
+use crate::parse::field::Field;
+use crate::parse::field_error::{FieldError, FieldErrorCode};
+use crate::parse::job::Policy;
+use crate::parse::times::{FIELDS, Times};
 use std::ops::Range;
 
 /// Each nickname with its equivalent five fields; `@reboot` has none.

@@ -1,6 +1,6 @@
 //! The fields of a cron line: parses one into a bit set with `croner`, and formats it again after a job is moved.
 
-use super::field_error::FieldErrorCode;
+use crate::parse::field_error::FieldErrorCode;
 use croner::CronComponent;
 use std::fmt::Write as _;
 

@@ -1,6 +1,6 @@
 //! Why a field of a schedule cannot be parsed. The readers turn such an error into a diagnostic.
 
-use crate::field::Field;
+use crate::parse::field::Field;
 
 /// An error in one field of a line or an expression.
 #[derive(Clone, Copy, Debug)]

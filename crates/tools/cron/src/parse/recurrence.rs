@@ -1,6 +1,6 @@
 //! What a schedule means, independent of its scheduler's syntax. The `report` crate describes it in words.
 
-use crate::times::{EVERY_YEAR, Special, Times};
+use crate::parse::times::{EVERY_YEAR, Special, Times};
 
 /// The values that a schedule matches, in ascending order. An empty list places no restriction.
 #[derive(Clone, PartialEq, Eq, Debug)]

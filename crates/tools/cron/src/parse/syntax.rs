@@ -1,10 +1,10 @@
 //! The cron dialects of other schedulers: their fields, special characters and behavior at clock changes.
 
-use super::diagnostic::Diagnostic;
-use super::field::Field;
-use super::field_error::FieldErrorCode;
-use super::system::System;
-use super::times::{Change, Dates, EVERY_YEAR, Special, Times};
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::field::Field;
+use crate::parse::field_error::FieldErrorCode;
+use crate::parse::system::System;
+use crate::parse::times::{Change, Dates, EVERY_YEAR, Special, Times};
 use std::collections::BTreeSet;
 
 /// The rules of one scheduler's cron dialect.

@@ -1,12 +1,12 @@
 //! A parsed crontab, or another scheduler's file: its text, jobs, variables and diagnostics.
 
-use super::cron::Cron;
-use super::diagnostic::Diagnostic;
-use super::encoding::Decoded;
-use super::entry::{Entry, text};
-use super::readers::{self, ReadOptions};
-use super::refusal::Refusal;
-use super::system::System;
+use crate::lint::acceptance::Cron;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::encoding::Decoded;
+use crate::parse::entry::{Entry, text};
+use crate::parse::system::System;
+use crate::readers::{self, ReadOptions};
+use crate::refusal::Refusal;
 use std::ops::Range;
 
 const MAX_BYTES: usize = 200_000;
@@ -143,7 +143,7 @@ impl Crontab {
         }
         crontab.diagnostics.extend(crontab.file_diagnostics());
         if system == System::Cron {
-            crate::template_tags::attribute(&text, &mut crontab.diagnostics);
+            crate::parse::template_tags::attribute(&text, &mut crontab.diagnostics);
         }
         crontab.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
         crontab.diagnostics.dedup();

@@ -1,9 +1,9 @@
 //! A schedule's fields as bit sets: matches dates, lists start times and shifts them by minutes.
 
-use super::date::{DAY, Date};
-use super::field::Field;
-use super::field_error::FieldErrorCode;
-use super::zone::{Kind, Stretch};
+use crate::load::date::{DAY, Date};
+use crate::load::zone::{Kind, Stretch};
+use crate::parse::field::Field;
+use crate::parse::field_error::FieldErrorCode;
 use std::collections::BTreeSet;
 
 /// How a scheduler handles start times that a clock change (DST) skips or repeats.

@@ -3,8 +3,8 @@
 use super::settings::{Scope, Settings};
 use super::tree::Path;
 use super::{Output, eventbridge, placeholder};
-use crate::diagnostic::Diagnostic;
-use crate::system::System;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::system::System;
 
 /// The minutes between the runs of `rate(…)`.
 fn minutes(schedule: &str) -> Option<u32> {

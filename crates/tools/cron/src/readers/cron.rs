@@ -1,15 +1,15 @@
 //! Reads a crontab, or five-field expressions without commands.
 
 use super::{Output, ReadOptions, content_lines, fixed_offset, lines, pitfalls};
-use crate::cron::Cron;
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::entry::{Entry, Layout, NICKNAMES, empty_variable, variable};
-use crate::field::Field;
-use crate::field_error::{FieldError, FieldErrorCode};
-use crate::finding::is_data;
-use crate::table::Variable;
-use crate::times::Times;
-use crate::user_column::lacks_user;
+use crate::lint::acceptance::Cron;
+use crate::lint::diagnostic::{Diagnostic, Severity};
+use crate::lint::finding::is_data;
+use crate::lint::user_column::lacks_user;
+use crate::parse::entry::{Entry, Layout, NICKNAMES, empty_variable, variable};
+use crate::parse::field::Field;
+use crate::parse::field_error::{FieldError, FieldErrorCode};
+use crate::parse::table::Variable;
+use crate::parse::times::Times;
 
 /// Whether the text is one or more cron expressions without commands.
 pub(crate) fn is_bare(text: &str) -> bool {

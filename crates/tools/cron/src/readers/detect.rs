@@ -1,10 +1,10 @@
 //! Recognizes a file's format and its cron dialect from its structure.
 
 use super::{content_lines, eventbridge, systemd};
-use crate::entry::NICKNAMES;
-use crate::field::Field;
-use crate::look_alike;
-use crate::system::System;
+use crate::lint::look_alike;
+use crate::parse::entry::NICKNAMES;
+use crate::parse::field::Field;
+use crate::parse::system::System;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Format {

@@ -7,8 +7,8 @@ use super::{
     Output, ReadOptions, canary, cron, eventbridge, from_hcl, from_tokens, from_yaml, github, helm, jenkins,
     kubernetes, list, spring, systemd,
 };
-use crate::diagnostic::Diagnostic;
-use crate::system::System;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::system::System;
 use syntax::tokens;
 
 pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {

@@ -3,9 +3,9 @@
 use super::settings::{Scope, Settings, boolean};
 use super::tree::{self, Kind, Node, Path};
 use super::{Output, expression, placeholder};
-use crate::diagnostic::Diagnostic;
-use crate::job::Policy;
-use crate::system::System;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::job::Policy;
+use crate::parse::system::System;
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 

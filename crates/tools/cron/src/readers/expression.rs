@@ -3,13 +3,13 @@
 use super::settings::Settings;
 use super::tree::{Kind, Node};
 use super::{Output, canary, eventbridge, from_yaml, pitfalls, placeholder};
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::entry::{Entry, NICKNAMES, word};
-use crate::field::Field;
-use crate::field_error::FieldErrorCode;
-use crate::syntax::Syntax;
-use crate::system::System;
-use crate::times::Times;
+use crate::lint::diagnostic::{Diagnostic, Severity};
+use crate::parse::entry::{Entry, NICKNAMES, word};
+use crate::parse::field::Field;
+use crate::parse::field_error::FieldErrorCode;
+use crate::parse::syntax::Syntax;
+use crate::parse::system::System;
+use crate::parse::times::Times;
 use std::ops::Range;
 
 pub(super) fn words(text: &str) -> impl Iterator<Item = Range<usize>> {

@@ -2,9 +2,9 @@
 
 use super::tree::{Kind, Node, is_key};
 use super::{Output, template};
-use crate::diagnostic::Diagnostic;
-use crate::field::Field;
-use crate::field_error::FieldErrorCode;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::field::Field;
+use crate::parse::field_error::FieldErrorCode;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use syntax::ErrorKind;

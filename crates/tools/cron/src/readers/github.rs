@@ -3,9 +3,9 @@
 use super::settings::{Scope, Settings, boolean};
 use super::tree::{Kind, Node, Path};
 use super::{Output, expression};
-use crate::diagnostic::Diagnostic;
-use crate::job::ConcurrencyPolicy;
-use crate::system::System;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::job::ConcurrencyPolicy;
+use crate::parse::system::System;
 
 const MIN_INTERVAL_MINUTES: u32 = 5;
 

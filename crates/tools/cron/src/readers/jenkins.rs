@@ -3,9 +3,9 @@
 use super::settings::Settings;
 use super::tree::Node;
 use super::{Output, expression, from_tokens, lines};
-use crate::diagnostic::Diagnostic;
-use crate::job::ConcurrencyPolicy;
-use crate::system::System;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::job::ConcurrencyPolicy;
+use crate::parse::system::System;
 use syntax::tokens::{self, Token};
 
 /// For each field: the minimum and maximum of a bare `H`, and the maximum length of one unit in minutes.

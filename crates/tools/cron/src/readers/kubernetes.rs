@@ -3,9 +3,9 @@
 use super::settings::{Scope, Settings, boolean};
 use super::tree::{self, Kind, Node, Path};
 use super::{Output, detect, expression, placeholder};
-use crate::diagnostic::Diagnostic;
-use crate::job::ConcurrencyPolicy;
-use crate::system::System;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::job::ConcurrencyPolicy;
+use crate::parse::system::System;
 
 const SPEC_KEYS: [&str; 5] =
     ["schedule", "timeZone", "suspend", "concurrencyPolicy", "startingDeadlineSeconds"];

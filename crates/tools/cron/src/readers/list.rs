@@ -3,9 +3,9 @@
 use super::settings::Settings;
 use super::tree::{Kind, Node};
 use super::{Output, content_lines, detect, eventbridge, expression, github, jenkins, kubernetes};
-use crate::diagnostic::Diagnostic;
-use crate::syntax::Syntax;
-use crate::system::System;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::syntax::Syntax;
+use crate::parse::system::System;
 
 pub(super) fn read(text: &str, system: System, is_assumed: bool, out: &mut Output) {
     let mut zone = None;

@@ -2,7 +2,7 @@
 
 use super::detect::is_field;
 use super::eventbridge;
-use crate::entry::NICKNAMES;
+use crate::parse::entry::NICKNAMES;
 
 /// Whether a line, or a string or an assigned value in it, starts with a schedule.
 pub fn has_expression(line: &str) -> bool {

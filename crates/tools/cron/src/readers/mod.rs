@@ -34,11 +34,11 @@ pub use mention::has_expression;
 pub(crate) use placeholder::is_placeholder;
 pub(crate) use systemd::UnitFiles;
 
-use crate::cron::Cron;
-use crate::diagnostic::Diagnostic;
-use crate::entry::Entry;
-use crate::system::System;
-use crate::table::{Crontab, Variable};
+use crate::lint::acceptance::Cron;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::entry::Entry;
+use crate::parse::system::System;
+use crate::parse::table::{Crontab, Variable};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use tree::{Kind, Node};

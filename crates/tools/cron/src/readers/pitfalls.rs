@@ -1,8 +1,8 @@
 //! Reports valid cron expressions that rarely do what their author meant.
 
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::field::Field;
-use crate::times::Times;
+use crate::lint::diagnostic::{Diagnostic, Severity};
+use crate::parse::field::Field;
+use crate::parse::times::Times;
 
 /// The diagnostics for an expression, each with the index of its field. An explicit range is taken as deliberate.
 pub(super) fn check(fields: &[&str], has_seconds: bool, times: &Times) -> Vec<(usize, Diagnostic)> {

@@ -1,7 +1,7 @@
 //! Recognizes the words that stand for a value until a deployment replaces them.
 
 use super::detect::is_field;
-use crate::diagnostic::Diagnostic;
+use crate::lint::diagnostic::Diagnostic;
 
 const DELIMITERS: [(&str, &str); 6] =
     [("<", ">"), ("{", "}"), ("[", "]"), ("@", "@"), ("%", "%"), ("__", "__")];

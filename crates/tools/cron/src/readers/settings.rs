@@ -2,8 +2,8 @@
 
 use super::tree::{Kind, Node};
 use super::{Output, is_placeholder};
-use crate::diagnostic::Diagnostic;
-use crate::job::Policy;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::job::Policy;
 
 /// Everything about a job except its schedule.
 #[derive(Clone, Debug, Default)]

@@ -3,9 +3,9 @@
 use super::settings::{Settings, default_value};
 use super::tree::{Kind, Node};
 use super::{Output, expression, fixed_offset};
-use crate::diagnostic::Diagnostic;
-use crate::job::ConcurrencyPolicy;
-use crate::system::System;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::job::ConcurrencyPolicy;
+use crate::parse::system::System;
 use std::collections::BTreeMap;
 use syntax::ErrorKind;
 use syntax::ast::{Entry, Expr, ExprKind, Span, Stmt, StmtKind};

@@ -1,7 +1,7 @@
 //! Makes Helm, Jinja and ERB templates parse as YAML, without rendering them.
 
 use super::{Output, lines};
-use crate::diagnostic::Diagnostic;
+use crate::lint::diagnostic::Diagnostic;
 
 /// Hides template actions and unquoted schedules from the parser. Byte offsets stay the same.
 pub(super) fn mask(text: &str, out: &mut Output) -> String {

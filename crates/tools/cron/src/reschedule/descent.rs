@@ -1,10 +1,10 @@
 //! A fast greedy spread: moves each job to where it adds the least overload, until no job can improve.
 
-use super::occupancy::BusySpan;
-use super::order::OrderConstraints;
-use super::search::Found;
-use super::spread::{Mover, Placement};
-use super::week::{add, remove};
+use crate::load::occupancy::BusySpan;
+use crate::load::week::{add, remove};
+use crate::reschedule::order::OrderConstraints;
+use crate::reschedule::search::Found;
+use crate::reschedule::spread::{Mover, Placement};
 
 /// The work budget of one descent, in minutes of load examined.
 const WORK_BUDGET: u64 = 400_000_000;

@@ -1,14 +1,14 @@
 //! Manual moves: where a dragged job ends up, what limits its move, the resulting load, and which jobs change order.
 
-use super::order::{Order, Pair, StartTime, broken_pairs};
-use super::refusal::Refusal;
-use super::runs::Groups;
-use super::slot::{Slot, slots};
-use super::spread::{Mover, Placement, Reason, Rewrite, Spread};
-use super::table::Crontab;
-use super::times::Times;
-use super::week::{Job, Week, add, remove};
-use super::zone::Stretch;
+use crate::load::runs::Groups;
+use crate::load::slot::{Slot, slots};
+use crate::load::week::{Job, Week, add, remove};
+use crate::load::zone::Stretch;
+use crate::parse::table::Crontab;
+use crate::parse::times::Times;
+use crate::refusal::Refusal;
+use crate::reschedule::order::{Order, Pair, StartTime, broken_pairs};
+use crate::reschedule::spread::{Mover, Placement, Reason, Rewrite, Spread};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

@@ -1,8 +1,8 @@
 //! Job order: which jobs follow each other, and how far each may move without changing that order.
 
-use super::refusal::Refusal;
-use super::times::Times;
-use super::week::{Job, Week};
+use crate::load::week::{Job, Week};
+use crate::parse::times::Times;
+use crate::refusal::Refusal;
 use serde::Serialize;
 
 /// The order constraints for spreading. By default, a job that starts soon after another is assumed to depend on it, and stays

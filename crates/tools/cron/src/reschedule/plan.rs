@@ -1,8 +1,8 @@
 //! Validates the limits and job settings, and resolves the jobs that they name.
 
-use crate::hand::Shift;
-use crate::order::{After, Order, broken_pairs};
-use crate::slot::Slot;
+use crate::load::slot::Slot;
+use crate::reschedule::hand::Shift;
+use crate::reschedule::order::{After, Order, broken_pairs};
 use crate::{Demand, Error, File, Job, JobOptions, Options, Pair, Refusal, Terms, Week};
 
 /// The validated options, in which jobs are identified by their key.

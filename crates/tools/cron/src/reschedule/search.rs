@@ -3,11 +3,11 @@
 //! It starts from the greedy result of [`Descent`] and looks for a better one. Each job takes its nearest free placement. When
 //! jobs overload a minute or break their order, the search branches: one of them either stays there or moves further.
 
-use super::descent::Descent;
-use super::occupancy::BusySpan;
-use super::order::OrderConstraints;
-use super::spread::Mover;
-use super::week::{Week, add, remove};
+use crate::load::occupancy::BusySpan;
+use crate::load::week::{Week, add, remove};
+use crate::reschedule::descent::Descent;
+use crate::reschedule::order::OrderConstraints;
+use crate::reschedule::spread::Mover;
 
 /// The work budget of one search, in minutes of load examined. It takes less than half a second.
 const WORK_BUDGET: u64 = 600_000_000;

@@ -1,14 +1,14 @@
 //! Spreading: shifts jobs as little as possible until no minute exceeds the load limit, and rewrites the crontab.
 
-use super::field::Field;
-use super::mend::Mend;
-use super::occupancy::BusySpan;
-use super::order::{Order, OrderConstraints, Pair, StartTime, swapped_pairs};
-use super::refusal::Refusal;
-use super::search::Search;
-use super::slot::Slot;
-use super::times::Times;
-use super::week::{Demand, Job, Week, remove, saturate_u32};
+use crate::lint::autofix::Mend;
+use crate::load::occupancy::BusySpan;
+use crate::load::slot::Slot;
+use crate::load::week::{Demand, Job, Week, remove, saturate_u32};
+use crate::parse::field::Field;
+use crate::parse::times::Times;
+use crate::refusal::Refusal;
+use crate::reschedule::order::{Order, OrderConstraints, Pair, StartTime, swapped_pairs};
+use crate::reschedule::search::Search;
 use serde::Serialize;
 use std::ops::Range;
 

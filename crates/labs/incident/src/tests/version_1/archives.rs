@@ -1,7 +1,7 @@
 //! An archive is judged by the evidence obtained, whatever its label, and its advice fits what was true.
 
 use super::random::variants;
-use crate::scenario::Status;
+use crate::generate::scenario::Status;
 use crate::tests::random::Random;
 use crate::{ArchiveReason, Basis, DrillId, Effect, FindingKind, GroupKey, Run, Split, Step, Variant};
 

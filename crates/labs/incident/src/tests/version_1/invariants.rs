@@ -1,8 +1,8 @@
 //! What holds in any run: each message has one place, each harm has one entry, and links replay.
 
 use super::random::variants;
-use crate::action::count;
-use crate::scenario::{ALERT, Status};
+use crate::generate::scenario::{ALERT, Status};
+use crate::play::action::count;
 use crate::tests::random::Random;
 use crate::{FindingKind, Place, Query, Run, Screen, Step, Variant};
 use std::collections::BTreeSet;
@@ -63,7 +63,7 @@ fn new_effects(run: &Run, operation: usize) -> usize {
         (Place::Succeeded, _) => true,
         (_, Some(FindingKind::RateLimit)) => scenario.messages[*message].hidden.executes_when_throttled,
         (_, Some(FindingKind::NotFixed)) => {
-            scenario.cohort(*message).failure == crate::scenario::Failure::AfterCall
+            scenario.cohort(*message).failure == crate::generate::scenario::Failure::AfterCall
         }
         _ => false,
     };

@@ -1,6 +1,6 @@
 //! Every generated scenario has its complications, and no label predicts an answer.
 
-use crate::scenario::{ALERT, Failure, Message, READ_TIMEOUT, Scenario, Status};
+use crate::generate::scenario::{ALERT, Failure, Message, READ_TIMEOUT, Scenario, Status};
 use crate::version_1::generate::scenario;
 use crate::{Complication, DrillId, VERSION_1_DRILLS, Variant};
 use std::collections::{BTreeMap, BTreeSet};

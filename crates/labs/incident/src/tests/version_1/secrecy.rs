@@ -1,9 +1,9 @@
 //! Two worlds that differ in one hidden truth look the same until the learner obtains evidence about it.
 
 use super::random::variants;
-use crate::scenario::{ALERT, Failure, Scenario, Status};
+use crate::generate::scenario::{ALERT, Failure, Scenario, Status};
+use crate::play::world::World;
 use crate::tests::random::Random;
-use crate::world::World;
 use crate::{Dots, GroupKey, Query, Run, Screen, Step};
 
 /// The screen without what the close reveals: the debrief, and which dots were harmed. Harm splits [`Dots`], so each has one ID.
@@ -38,7 +38,7 @@ fn assert_hidden(
         let on_changed = |run: &Run| {
             let all = run.world.matching(&[GroupKey::ALL]);
             let position = all.iter().position(|message| *message == changed).unwrap_or_default();
-            run.console().selection(&[GroupKey::ALL], crate::action::count(position))
+            run.console().selection(&[GroupKey::ALL], crate::play::action::count(position))
         };
 
         let mut informed = twins.clone();

@@ -1,7 +1,7 @@
 //! Evaluates a Terraform expression as far as the checked files allow.
 
 use super::{MISSING, entries, functions, is_error, is_unknown, known_string, member, string, unknown};
-use crate::source::{FileId, Span};
+use crate::input::source::{FileId, Span};
 use crate::tree::{DEEPEST, Member, Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -1,8 +1,8 @@
 //! Terraform's operators and the built-in functions that queue settings are written with. `None` means unknown.
 
 use super::{MISSING, entries, integer, is_error, is_unknown, known_string, member, string, unknown};
-use crate::json;
-use crate::source::Span;
+use crate::input::source::Span;
+use crate::parse::json;
 use crate::tree::{Node, Value};
 use std::collections::BTreeSet;
 

@@ -7,7 +7,7 @@ pub(crate) use evaluate::{Bindings, Evaluator, Scope, Trace};
 pub(crate) use syntax::hcl::expression::Expression;
 
 use crate::collect::CollectTree as _;
-use crate::source::Span;
+use crate::input::source::Span;
 use crate::tree::{Member, Node, Value};
 
 /// Prefixes the name of an unknown value that is an error in Terraform, which `try` and `can` catch.

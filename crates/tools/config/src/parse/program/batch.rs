@@ -5,7 +5,7 @@ use super::heap::Volatile;
 use super::modules::Modules;
 use super::{Given, Import, Language, Program, Statement, Visit, walk};
 use crate::collect::CollectTree as _;
-use crate::source::{SourceFile, Span};
+use crate::input::source::{SourceFile, Span};
 use crate::tree::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

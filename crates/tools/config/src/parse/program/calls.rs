@@ -6,7 +6,7 @@ use super::heap::Kind;
 use super::value::{Entry, Item, Unknown, Val, clip, referring, unknown};
 use super::walk::trailing_path;
 use super::{DefinitionKind, Language, Reference, Role, Visit, walk};
-use crate::source::Span;
+use crate::input::source::Span;
 use syntax::ast::{self, Expr, ExprKind};
 
 #[derive(Clone, Default)]

@@ -1,7 +1,7 @@
 //! The classes and functions that enclose statements.
 
 use super::Reference;
-use crate::source::Span;
+use crate::input::source::Span;
 use crate::tree::Node;
 use std::rc::Rc;
 

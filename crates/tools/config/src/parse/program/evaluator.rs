@@ -7,7 +7,7 @@ use super::modules::Modules;
 use super::record::Shared;
 use super::value::{Entry, ObjectId, Val, unknown};
 use super::{Definition, Guard, Language, Program, SPREAD};
-use crate::source::{SourceFile, Span};
+use crate::input::source::{SourceFile, Span};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 use syntax::ast::{self, Function, Stmt, StmtKind};

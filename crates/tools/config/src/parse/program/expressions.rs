@@ -9,7 +9,7 @@ use super::value::{Entry, Item, Unknown, Val, unknown};
 use super::variables::Binding;
 use super::walk::trailing_path;
 use super::{Language, Role, SPREAD, path_of};
-use crate::source::Span;
+use crate::input::source::Span;
 use syntax::ast::{self, Expr, ExprKind};
 
 impl<'a> Evaluator<'a> {

@@ -2,7 +2,7 @@
 
 use super::{Given, Language, Program, read};
 use crate::collect::CollectTree as _;
-use crate::source::{Sources, Span};
+use crate::input::source::{Sources, Span};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use super::value::{Entry, Item, ObjectId, Val, clip, referring, unknown};
 use super::variables::{Binding, pattern_name};
 use super::walk::trailing_path;
 use super::{Definition, DefinitionKind, Language, Reference, Role, SPREAD, path_of};
-use crate::source::Span;
+use crate::input::source::Span;
 use crate::tree::{Node, Value};
 use std::rc::Rc;
 use syntax::ast::{self, Class, Declaration, Expr, ExprKind, Function, Stmt, StmtKind};

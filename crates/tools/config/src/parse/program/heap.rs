@@ -7,7 +7,7 @@
 use super::SPREAD;
 use super::value::{Entry, Item, ObjectId, Val, unknown};
 use crate::collect::CollectTree as _;
-use crate::source::Span;
+use crate::input::source::Span;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use syntax::ast::Function;

@@ -4,7 +4,7 @@ use super::batch::submodule;
 use super::modules::Modules;
 use super::{Language, Origin, SPREAD, Statement, read};
 use crate::collect::CollectTree as _;
-use crate::source::{FileId, SourceFile, Sources};
+use crate::input::source::{FileId, SourceFile, Sources};
 use std::collections::BTreeSet;
 
 /// The most parts of `package.module.NAME` that are tried as a module.

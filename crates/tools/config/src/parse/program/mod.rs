@@ -47,8 +47,8 @@ pub(crate) use statement::{Given, Origin, Reference, Role, SPREAD, Statement, op
 pub(crate) use walk::{Visit, path_of, walk};
 
 use crate::error::{ErrorKind, SyntaxError};
-use crate::relevance::FileType;
-use crate::source::{FileId, SourceFile, Sources, Span};
+use crate::input::relevance::FileType;
+use crate::input::source::{FileId, SourceFile, Sources, Span};
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

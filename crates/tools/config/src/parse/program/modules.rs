@@ -2,8 +2,8 @@
 
 use super::Language;
 use crate::collect::CollectTree as _;
-use crate::layout::directory;
-use crate::source::normalize;
+use crate::input::layout::directory;
+use crate::input::source::normalize;
 use std::collections::BTreeMap;
 
 /// Python packages that always resolve to the library, even if the project has a file of that name, such as `celery.py`.

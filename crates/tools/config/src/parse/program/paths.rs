@@ -1,6 +1,6 @@
 //! Compares the paths of source files.
 
-use crate::source::SourceFile;
+use crate::input::source::SourceFile;
 
 /// Whether a file is the module at this `/`-separated path, which may omit leading directories.
 pub(crate) fn is_module(file: &SourceFile, path: &str) -> bool {

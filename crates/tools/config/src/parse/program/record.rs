@@ -7,7 +7,7 @@ use super::heap::{Kind, MAX_ENTRIES, Tick};
 use super::value::{Entry, Item, ObjectId, Val};
 use super::variables::Binding;
 use super::{Given, Guard, Language, Reference, Role, SPREAD, Statement};
-use crate::source::Span;
+use crate::input::source::Span;
 use crate::tree::{Member, Node, Value};
 use std::rc::Rc;
 use syntax::ast::Expr;

@@ -1,7 +1,7 @@
 //! An evaluated assignment or call, and how readers look up the options in it.
 
 use super::{Definition, DefinitionKind, Guard};
-use crate::source::{FileId, Span};
+use crate::input::source::{FileId, Span};
 use crate::tree::{Member, Node, Value};
 use std::rc::Rc;
 

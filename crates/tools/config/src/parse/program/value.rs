@@ -1,7 +1,7 @@
 //! The values that the evaluator computes with.
 
 use super::Reference;
-use crate::source::Span;
+use crate::input::source::Span;
 use std::rc::Rc;
 
 /// The longest name of an unknown value, in bytes.

@@ -4,16 +4,16 @@ use super::handlers::OnFailure;
 use super::index::Index;
 use super::{Function, LONGEST_LEASE, LONGEST_RETENTION, Mapping, Queue, Redrive};
 use crate::analysis::{Adjustable, Answer, AnswerKind, Measure};
-use crate::bounds::Bounds;
-use crate::edit::Remedy;
-use crate::fact::{Answers, Fact};
+use crate::check::bounds::Bounds;
+use crate::check::order::{Batch, Behavior, Hazard};
+use crate::check::replay::{Margins, Timing};
+use crate::fixes::edit::Remedy;
+use crate::input::source::{Sources, Span};
+use crate::model::fact::{Answers, Fact};
+use crate::model::setting::SettingId;
 use crate::model::{Ask, QueueModel};
-use crate::order::{Batch, Behavior, Hazard};
-use crate::replay::{Margins, Timing};
 use crate::rules::deploy_refused::Constraint;
 use crate::rules::failures_ignored;
-use crate::setting::SettingId;
-use crate::source::{Sources, Span};
 
 /// A queue and its consumer. Either may be defined outside the inputs.
 pub(super) struct Case<'a> {

@@ -4,13 +4,13 @@ use super::case::Case;
 use super::patches::RETENTION;
 use super::{LONGEST_RETENTION, Queue, limits};
 use crate::analysis::{Adjustable, Measure};
-use crate::edit::Remedy;
-use crate::fact::Fact;
+use crate::check::order::{Behavior, Hazard};
+use crate::fixes::edit::Remedy;
+use crate::model::fact::Fact;
+use crate::model::setting::SettingId;
 use crate::model::{Ask, QueueModel};
-use crate::order::{Behavior, Hazard};
 use crate::rules::deploy_refused::Constraint;
 use crate::rules::letters_expire;
-use crate::setting::SettingId;
 
 /// Whether a name denotes a DLQ, as `orders-dlq.fifo`, `AlertsDeadQueue` and `DeadLetterTargetArn` do and `QueueWithDlq` does not.
 pub(crate) fn is_dlq_name(name: &str) -> bool {

@@ -1,7 +1,7 @@
 //! Lets a reader write its own edits, for a format whose values may be defined elsewhere than where they are used.
 
 use super::{Function, Mapping, Queue};
-use crate::edit::{Edit, Patch, Remedy};
+use crate::fixes::edit::{Edit, Patch, Remedy};
 
 /// Builds the edits for AWS fixes. Settings have their Terraform names. Each method returns `None` if it has no correct edit.
 pub(crate) trait Editor {

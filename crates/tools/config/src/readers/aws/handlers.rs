@@ -2,8 +2,8 @@
 
 use super::failure_list::may_be_malformed;
 use crate::collect::CollectTree as _;
-use crate::relevance::FileType;
-use crate::source::{SourceFile, rootless};
+use crate::input::relevance::FileType;
+use crate::input::source::{SourceFile, rootless};
 use crate::tree::Node;
 use crate::{Input, MAX_FILE_SIZE};
 use scanner::decode;

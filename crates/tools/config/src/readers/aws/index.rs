@@ -4,7 +4,7 @@ use super::handlers::OnFailure;
 use super::spare::SpareDlqs;
 use super::{Function, HandlerIndex, Mapping, Queue, Redrive, Sender, Stack, Trigger, is_dlq_name};
 use crate::collect::CollectTree as _;
-use crate::source::Span;
+use crate::input::source::Span;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Indexes into the stack's queues or functions, by name.

@@ -2,8 +2,8 @@
 
 use super::case::{Case, Known};
 use super::{LONGEST_LEASE, LONGEST_RETENTION, Queue};
-use crate::fact::Fact;
-use crate::source::Span;
+use crate::input::source::Span;
+use crate::model::fact::Fact;
 
 /// A setting with a valid range.
 #[derive(Clone, Copy, Debug)]

@@ -26,12 +26,12 @@ pub(crate) use shared_dlqs::SharedDlqs;
 pub(crate) use values::{is_stream, partial, redrive, sources};
 
 use crate::Text;
-use crate::edit::Group;
-use crate::fact::Fact;
+use crate::fixes::edit::Group;
+use crate::input::source::Span;
 use crate::model::QueueModel;
-use crate::parking::{self, Purpose};
+use crate::model::fact::Fact;
 use crate::readers::Context;
-use crate::source::Span;
+use crate::readers::parking::{self, Purpose};
 use crate::tree::Node;
 use case::Case;
 use index::Index;

@@ -3,9 +3,9 @@
 use super::case::{Case, Known};
 use super::template::{self, Literal};
 use super::{Declaration, LONGEST_RETENTION, Queue, Redrive};
-use crate::edit::{Edit, Group, Patch, Remedy, Syntax};
-use crate::replay::Margins;
-use crate::risk;
+use crate::check::replay::Margins;
+use crate::fixes::edit::{Edit, Group, Patch, Remedy, Syntax};
+use crate::fixes::risk;
 use crate::rules::deploy_refused::Constraint;
 use crate::rules::{Rule, backlog_expires, dead_untried, letters_expire, run_outlives_lease};
 

@@ -3,12 +3,12 @@
 use super::template::{self, Literal};
 use super::{Declaration, Editor, Function, Queue};
 use crate::analysis::{AnswerKind, Measure};
-use crate::edit::{Edit, Group, Patch, Remedy, Syntax};
-use crate::fact::Answers;
+use crate::check::order::{Behavior, Hazard};
+use crate::fixes::edit::{Edit, Group, Patch, Remedy, Syntax};
+use crate::input::source::{Sources, Span};
+use crate::model::fact::Answers;
+use crate::model::setting::SettingId;
 use crate::model::{Ask, QueueModel};
-use crate::order::{Behavior, Hazard};
-use crate::setting::SettingId;
-use crate::source::{Sources, Span};
 
 /// Models one function. Lambda retries a failed event, then discards it unless there is a DLQ or an on-failure destination.
 pub(super) fn model(

@@ -3,7 +3,7 @@
 use super::index::Index;
 use super::{Function, Queue, RETENTION, Redrive};
 use crate::collect::CollectTree as _;
-use crate::fact::Fact;
+use crate::model::fact::Fact;
 use std::collections::{BTreeMap, BTreeSet};
 
 const DLQ_WORDS: [&str; 3] = ["deadletters", "deadletter", "dlq"];

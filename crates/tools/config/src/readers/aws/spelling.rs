@@ -1,10 +1,10 @@
 //! Finds a key that nearly spells one of the AWS settings which the rules read.
 
 use super::Stack;
+use crate::input::source::Span;
 use crate::model::QueueModel;
+use crate::readers::spelling::{Spelling, misspelled, spellings};
 use crate::rules::deploy_refused::Constraint;
-use crate::source::Span;
-use crate::spelling::{Spelling, misspelled, spellings};
 
 pub(crate) const QUEUE_PROPERTIES: &[Spelling] = spellings![
     "VisibilityTimeout",

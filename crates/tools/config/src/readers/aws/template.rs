@@ -1,8 +1,8 @@
 //! Writes properties and resources into a JSON or YAML template, in the style of their neighbors.
 
 use super::LONGEST_RETENTION;
-use crate::edit::{Edit, Group, Syntax, indent, line_end};
-use crate::source::Span;
+use crate::fixes::edit::{Edit, Group, Syntax, indent, line_end};
+use crate::input::source::Span;
 
 /// A value to write.
 pub(super) enum Literal<'a> {

@@ -1,8 +1,8 @@
 //! Reads the values that every AWS format spells alike, such as redrive policies.
 
 use super::Redrive;
-use crate::fact::{Answers, Fact};
-use crate::json;
+use crate::model::fact::{Answers, Fact};
+use crate::parse::json;
 use crate::tree::{Member, Node, Value};
 
 /// The default `maxReceiveCount` of the SQS API.

@@ -1,7 +1,7 @@
 //! Evaluates intrinsic functions and conditions with the parameters' defaults.
 
 use super::Template;
-use crate::caveat::PARAMETER_DEFAULT;
+use crate::model::caveat::PARAMETER_DEFAULT;
 use crate::tree::{DEEPEST, Member, Node, Value};
 
 /// The name and argument of an intrinsic function.

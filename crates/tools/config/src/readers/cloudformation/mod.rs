@@ -10,8 +10,8 @@ pub(super) use origins::Origins;
 pub(super) use resources::{Template, keys, members, property, queue, reference};
 
 use super::{Context, Reader, Scope, serverless};
+use crate::input::source::SourceFile;
 use crate::model::QueueModel;
-use crate::source::SourceFile;
 use crate::tree::Node;
 
 pub(super) static READER: Reader = Reader { system: "cloudformation", scope: Scope::File(read) };

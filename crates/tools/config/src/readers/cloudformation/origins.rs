@@ -1,8 +1,8 @@
 //! Records where the value of each reference is defined, so that a fix changes the definition.
 
 use crate::Caveat;
-use crate::aws::MAX_INPUTS;
-use crate::source::{FileId, Span};
+use crate::input::source::{FileId, Span};
+use crate::readers::aws::MAX_INPUTS;
 use crate::tree::{DEEPEST, Node};
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -2,15 +2,15 @@
 
 use super::Origins;
 use crate::ErrorKind;
-use crate::aws::{
+use crate::fixes::edit::{Group, Syntax};
+use crate::input::source::{SourceFile, Span};
+use crate::model::QueueModel;
+use crate::model::fact::{Answers, Fact};
+use crate::readers::Context;
+use crate::readers::aws::{
     self, BATCH, Declaration, Function, Handler, Mapping, Queue, RETENTION, Sender, Stack, TIMEOUT,
     VISIBILITY, spelling,
 };
-use crate::edit::{Group, Syntax};
-use crate::fact::{Answers, Fact};
-use crate::model::QueueModel;
-use crate::readers::Context;
-use crate::source::{SourceFile, Span};
 use crate::tree::{Member, Node, Value};
 
 /// A template that is being read.

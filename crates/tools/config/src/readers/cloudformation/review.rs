@@ -2,13 +2,13 @@
 
 use super::Template;
 use super::resources::type_of;
-use crate::caveat::CONDITIONAL_SOURCE;
 use crate::collect::CollectTree as _;
-use crate::edit::Patch;
-use crate::fact::Fact;
+use crate::fixes::edit::Patch;
+use crate::input::source::Span;
+use crate::model::caveat::CONDITIONAL_SOURCE;
+use crate::model::fact::Fact;
 use crate::model::{Ask, QueueModel};
 use crate::rules::{no_letters, poison_blocks, push_drops};
-use crate::source::Span;
 use crate::tree::{Member, Node};
 use crate::{AnswerKind, Applicability, Assumption, Rule, Text};
 use std::collections::BTreeMap;
@@ -142,7 +142,7 @@ impl Template<'_> {
             let is_shared = owners.clone().any(|it| text(*it).contains(": &"))
                 || (is_number && !owners.any(|it| (it.from..it.to).contains(&usage.from)));
             if is_shared || definition != usage {
-                patch.risk = patch.risk.or(Some(crate::risk::SHARED_VALUE));
+                patch.risk = patch.risk.or(Some(crate::fixes::risk::SHARED_VALUE));
             }
         }
         true

@@ -2,8 +2,8 @@
 
 use super::resources::type_of;
 use super::{Template, members, queue, reference};
-use crate::aws::{Declaration, Sender};
-use crate::edit::Group;
+use crate::fixes::edit::Group;
+use crate::readers::aws::{Declaration, Sender};
 use crate::tree::{Member, Node};
 
 impl Template<'_> {

@@ -1,7 +1,7 @@
 //! Reads a service's functions and their events.
 
-use crate::aws::{self, BATCH, Declaration, Function, Mapping, spelling};
-use crate::fact::Fact;
+use crate::model::fact::Fact;
+use crate::readers::aws::{self, BATCH, Declaration, Function, Mapping, spelling};
 use crate::readers::cloudformation::{Template, keys, property, reference};
 use crate::tree::{Member, Node};
 

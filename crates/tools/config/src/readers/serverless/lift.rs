@@ -1,9 +1,9 @@
 //! Expands the `queue` construct of the Lift plugin into its queue, DLQ and worker.
 
 use super::functions;
-use crate::aws::{Mapping, Redrive};
-use crate::edit::Group;
-use crate::fact::Fact;
+use crate::fixes::edit::Group;
+use crate::model::fact::Fact;
+use crate::readers::aws::{Mapping, Redrive};
 use crate::readers::cloudformation::{Template, property, queue};
 use crate::tree::{Member, Node};
 

@@ -1,10 +1,10 @@
 //! Resolves `${source:address, fallback}` variables, for a deployment without options or environment variables.
 
-use crate::caveat::{ENV_FALLBACK, PARAMETER_DEFAULT, STAGE};
+use crate::input::relevance::base_name;
+use crate::input::source::{Documents, FileId, SourceFile, Span};
+use crate::model::caveat::{ENV_FALLBACK, PARAMETER_DEFAULT, STAGE};
 use crate::readers::Context;
 use crate::readers::cloudformation::Origins;
-use crate::relevance::base_name;
-use crate::source::{Documents, FileId, SourceFile, Span};
 use crate::tree::{DEEPEST, Member, Node, Value, number};
 use std::collections::BTreeMap;
 use std::rc::Rc;

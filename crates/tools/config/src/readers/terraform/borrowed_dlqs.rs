@@ -3,11 +3,11 @@
 use super::resource::Resource;
 use super::{budget, configuration, files, remote, stack};
 use crate::Input;
-use crate::aws::{Redrive, SharedDlqs};
 use crate::collect::CollectTree as _;
+use crate::input::relevance::FileType;
+use crate::input::source::{SourceFile, Sources};
 use crate::readers::Context;
-use crate::relevance::FileType;
-use crate::source::{SourceFile, Sources};
+use crate::readers::aws::{Redrive, SharedDlqs};
 use crate::tree::Node;
 use std::collections::BTreeMap;
 

@@ -4,15 +4,15 @@ use super::files::{self, Module};
 use super::resource::{Arguments, FUNCTION, Guard, MAPPING, QUEUE, Resource, Site, names_dlq};
 use super::variable_files::{self, Override};
 use crate::Caveat;
-use crate::aws::{RETENTION, TIMEOUT, VISIBILITY, is_new_input, is_setting};
-use crate::caveat::{OVERRIDDEN_VARIABLE, PARAMETER_DEFAULT, TFVARS_VALUE};
 use crate::error::{ErrorKind, MAX_NESTING};
-use crate::expression::{
+use crate::input::source::{FileId, Span};
+use crate::model::caveat::{OVERRIDDEN_VARIABLE, PARAMETER_DEFAULT, TFVARS_VALUE};
+use crate::parse::expression::{
     Bindings, Evaluator, Expression, Scope, Trace, entries, integer, is_unknown, member, string, unknown,
 };
-use crate::hcl::{Attribute, Block, Body};
+use crate::parse::hcl::{Attribute, Block, Body};
 use crate::readers::Context;
-use crate::source::{FileId, Span};
+use crate::readers::aws::{RETENTION, TIMEOUT, VISIBILITY, is_new_input, is_setting};
 use crate::tree::{Member, Node, Value};
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -4,8 +4,8 @@ use super::json_syntax;
 use super::variable_files::Override;
 use crate::collect::CollectTree as _;
 use crate::error::Error;
-use crate::hcl::{self, Block, Body};
-use crate::source::{FileId, SourceFile, Sources, Span, rootless};
+use crate::input::source::{FileId, SourceFile, Sources, Span, rootless};
+use crate::parse::hcl::{self, Block, Body};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A file's role in its directory, in the order in which Terraform loads files.

@@ -3,11 +3,11 @@
 use super::files;
 use super::resource::{Arguments, QUEUE, Resource, Site};
 use super::stack::Origins;
-use crate::aws::{DLQ_PERMISSION, Editor, Function, LONGEST_RETENTION, Mapping, Queue};
-use crate::edit::{Edit, Patch, Remedy, indent, indent_of_line, line_end};
-use crate::hcl::{Block, expression_end, space};
-use crate::source::{FileId, Sources, Span};
-use crate::spelling::resembles;
+use crate::fixes::edit::{Edit, Patch, Remedy, indent, indent_of_line, line_end};
+use crate::input::source::{FileId, Sources, Span};
+use crate::parse::hcl::{Block, expression_end, space};
+use crate::readers::aws::{DLQ_PERMISSION, Editor, Function, LONGEST_RETENTION, Mapping, Queue};
+use crate::readers::spelling::resembles;
 use crate::tree::{Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
 

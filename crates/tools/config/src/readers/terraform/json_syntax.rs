@@ -2,9 +2,9 @@
 
 use super::resource::objects;
 use crate::error::SyntaxError;
-use crate::hcl::{Attribute, Block, Body};
-use crate::json;
-use crate::source::{SourceFile, Span};
+use crate::input::source::{SourceFile, Span};
+use crate::parse::hcl::{Attribute, Block, Body};
+use crate::parse::json;
 use crate::tree::{Member, Node};
 
 pub(super) fn is_configuration(root: &Node) -> bool {

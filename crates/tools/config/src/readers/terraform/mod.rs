@@ -16,11 +16,11 @@ pub(crate) use files::unused_variable_files;
 pub(crate) use variable_files::VariableFiles;
 
 use super::{Context, Reader, Scope};
-use crate::aws::Inputs;
 use crate::error::Error;
+use crate::input::relevance::mentions_queue;
+use crate::input::source::SourceFile;
 use crate::model::QueueModel;
-use crate::relevance::mentions_queue;
-use crate::source::SourceFile;
+use crate::readers::aws::Inputs;
 use crate::tree::Node;
 use configuration::{Expansion, Switch};
 use std::collections::BTreeMap;

@@ -1,7 +1,7 @@
 //! Translates the call of a module whose files are not available into the resources that it creates.
 
 use super::resource::{Arguments, FUNCTION, INVOKE_CONFIG, MAPPING, PERMISSION, QUEUE, Resource, Site};
-use crate::expression::{entries, is_unknown, member, unknown};
+use crate::parse::expression::{entries, is_unknown, member, unknown};
 use crate::tree::{Node, Value};
 
 const QUEUE_ARGUMENTS: [&str; 5] = [

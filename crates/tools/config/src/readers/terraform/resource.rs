@@ -2,9 +2,9 @@
 
 use super::files::Module;
 use crate::Caveat;
-use crate::expression::{is_unknown, member};
-use crate::hcl::Block;
-use crate::source::Span;
+use crate::input::source::Span;
+use crate::parse::expression::{is_unknown, member};
+use crate::parse::hcl::Block;
 use crate::tree::{Node, Value};
 
 pub(super) const QUEUE: &str = "aws_sqs_queue";

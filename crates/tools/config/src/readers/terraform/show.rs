@@ -2,7 +2,7 @@
 
 use super::resource::{QUEUE, Resource, objects};
 use crate::collect::CollectTree as _;
-use crate::expression::{member, string, unknown};
+use crate::parse::expression::{member, string, unknown};
 use crate::tree::{Node, Value};
 use std::collections::BTreeMap;
 

@@ -3,15 +3,15 @@
 use super::resource::{
     Arguments, FUNCTION, INVOKE_CONFIG, MAPPING, PERMISSION, QUEUE, Resource, names_dlq, objects,
 };
-use crate::aws::{
+use crate::fixes::edit::{Group, Syntax};
+use crate::input::source::{Sources, Span};
+use crate::model::fact::{Answers, Fact};
+use crate::parse::expression::{MISSING, is_unknown};
+use crate::readers::Context;
+use crate::readers::aws::{
     self, BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Sender, SharedDlqs, Stack,
     TIMEOUT, VISIBILITY, spelling,
 };
-use crate::edit::{Group, Syntax};
-use crate::expression::{MISSING, is_unknown};
-use crate::fact::{Answers, Fact};
-use crate::readers::Context;
-use crate::source::{Sources, Span};
 use crate::tree::{DEEPEST, Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
 

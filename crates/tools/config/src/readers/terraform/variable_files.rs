@@ -6,12 +6,12 @@ use super::configuration::{Switch, kind};
 use super::files::{self, Module};
 use super::resource::{INVOKE_CONFIG, MAPPING, PERMISSION, QUEUE};
 use crate::AnswerKind;
-use crate::caveat::OVERRIDDEN_VARIABLE;
+use crate::check::order::Behavior;
 use crate::collect::CollectTree as _;
-use crate::hcl::Block;
+use crate::input::source::{SourceFile, Sources, Span};
+use crate::model::caveat::OVERRIDDEN_VARIABLE;
 use crate::model::{Ask, QueueModel};
-use crate::order::Behavior;
-use crate::source::{SourceFile, Sources, Span};
+use crate::parse::hcl::Block;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Prefixes of the resource types whose existence can add or remove a finding.
@@ -105,7 +105,7 @@ fn answer_kind(value: &str) -> Option<AnswerKind> {
     }
 }
 
-/// Whether the rules read an argument that is no [setting](crate::aws::is_setting), such as the function of a mapping.
+/// Whether the rules read an argument that is no [setting](crate::readers::aws::is_setting), such as the function of a mapping.
 pub(super) fn is_wiring(block: &Block, name: &str) -> bool {
     name == "kms_master_key_id" || (kind(block) == MAPPING && name != "tags")
 }
@@ -140,7 +140,7 @@ pub(super) fn ask(models: &mut Vec<QueueModel>, switches: &[Switch], overrides: 
         }
     }
     for Switch { variable, address, span } in
-        switches.iter().filter(|it| !asked.contains(&it.variable)).take(crate::aws::MAX_INPUTS)
+        switches.iter().filter(|it| !asked.contains(&it.variable)).take(crate::readers::aws::MAX_INPUTS)
     {
         if models.is_empty() {
             let behavior = Behavior { tries: 2, has_letters: true, ..Behavior::default() };

@@ -3,10 +3,10 @@
 use super::rendering::Rendering;
 use super::value_index::ValueIndex;
 use super::values::{Truth, Values};
-use crate::helm::Trace;
+use crate::parse::helm::Trace;
+use crate::parse::system::System;
 use crate::readers::tree::Kind;
 use crate::readers::{Output, expression, from_yaml};
-use crate::system::System;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A chart's templates and default values.

@@ -2,8 +2,8 @@
 
 use super::rendering::Rendering;
 use super::values::{Outcome, Source, Truth, Values};
-use crate::diagnostic::Diagnostic;
-use crate::helm::SETTING_KEYS;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::helm::SETTING_KEYS;
 use crate::readers::settings::{Scope, Settings, default_value};
 use crate::readers::tree::{Kind, Node};
 use crate::readers::{Output, expression, kubernetes};

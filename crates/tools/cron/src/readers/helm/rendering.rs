@@ -1,7 +1,7 @@
 //! One `CronJob` that a chart may render: a template, and the current item of each loop around it.
 
 use super::values::{Iteration, Outcome, Truth, Values};
-use crate::helm::{Condition, CronJobTemplate, Field, Trace};
+use crate::parse::helm::{Condition, CronJobTemplate, Field, Trace};
 use crate::readers::detect;
 use std::sync::Arc;
 

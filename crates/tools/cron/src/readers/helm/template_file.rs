@@ -4,11 +4,11 @@ use super::chart::HelmChart;
 use super::jobs::{self, Job};
 use super::rendering::Rendering;
 use super::values::Source;
-use crate::diagnostic::Diagnostic;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::system::System;
 use crate::readers::settings::Scope;
 use crate::readers::tree::{self, Kind, Node};
 use crate::readers::{Output, kubernetes};
-use crate::system::System;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Reads one document of the template of this name, if it is a traced `CronJob`.

@@ -1,7 +1,7 @@
 //! Evaluates the expressions and conditions of a chart's templates with one values file over the chart's defaults.
 
 use super::value_index::{Lookup, ValueIndex, child_keys};
-use crate::helm::{Condition, Expression, LoopId, Merge, Mutations, Step};
+use crate::parse::helm::{Condition, Expression, LoopId, Merge, Mutations, Step};
 use crate::readers::tree::{Kind, Node};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -5,10 +5,10 @@ use super::jobs::{self, Job};
 use super::rendering::Rendering;
 use super::value_index::ValueIndex;
 use super::values::{Source, Truth};
+use crate::parse::system::System;
 use crate::readers::settings::Settings;
 use crate::readers::tree::Node;
 use crate::readers::{Output, expression, kubernetes};
-use crate::system::System;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(in crate::readers) fn read(root: &Node, chart: &HelmChart, out: &mut Output) {

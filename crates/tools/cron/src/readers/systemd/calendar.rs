@@ -1,9 +1,9 @@
 //! Parses an `OnCalendar=` expression: `[weekdays] [date] [time] [zone]`, as in systemd.time(7).
 
 use super::component::{Component, MICROS};
-use crate::field::Field;
-use crate::field_error::{FieldError, FieldErrorCode};
-use crate::times::{Change, Dates, EVERY_YEAR, Special, Times};
+use crate::parse::field::Field;
+use crate::parse::field_error::{FieldError, FieldErrorCode};
+use crate::parse::times::{Change, Dates, EVERY_YEAR, Special, Times};
 use std::ops::Range;
 
 const SHORTHANDS: [(&[&str], &str); 8] = [

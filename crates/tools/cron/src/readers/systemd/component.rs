@@ -1,8 +1,8 @@
 //! One numeric component of a calendar expression: `*`, or a list of `start[..end][/step]`.
 
 use super::calendar::Word;
-use crate::field::Field;
-use crate::field_error::{FieldError, FieldErrorCode};
+use crate::parse::field::Field;
+use crate::parse::field_error::{FieldError, FieldErrorCode};
 
 /// Seconds may have a fraction, so they are counted in microseconds.
 pub(super) const MICROS: i32 = 1_000_000;

@@ -2,8 +2,8 @@
 
 use super::timer;
 use super::unit::{self, Setting, Unit};
-use crate::diagnostic::Diagnostic;
-use crate::encoding::Decoded;
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::encoding::Decoded;
 use crate::readers::Output;
 use scanner::Input;
 

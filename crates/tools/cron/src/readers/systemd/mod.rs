@@ -11,11 +11,11 @@ mod unit;
 pub(crate) use drop_in::UnitFiles;
 
 use super::Output;
-use crate::diagnostic::Diagnostic;
-use crate::entry::Entry;
-use crate::field::Field;
-use crate::field_error::{FieldError, FieldErrorCode};
-use crate::job::{ConcurrencyPolicy, Policy};
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::entry::Entry;
+use crate::parse::field::Field;
+use crate::parse::field_error::{FieldError, FieldErrorCode};
+use crate::parse::job::{ConcurrencyPolicy, Policy};
 use calendar::Calendar;
 use suggestion::suggest;
 

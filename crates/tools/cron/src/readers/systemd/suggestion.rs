@@ -2,8 +2,8 @@
 
 use super::calendar::{Calendar, WEEKDAYS, weekday};
 use super::component::bounds;
-use crate::field::Field;
-use crate::times::Times;
+use crate::parse::field::Field;
+use crate::parse::times::Times;
 
 /// A valid expression for the schedule that `text` was meant to describe.
 pub(super) fn suggest(text: &str) -> Option<String> {

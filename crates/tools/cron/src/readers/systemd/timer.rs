@@ -2,9 +2,9 @@
 
 use super::span::{self, SECOND};
 use super::unit::{Setting, Unit};
-use crate::diagnostic::Diagnostic;
-use crate::entry::Entry;
-use crate::job::{ConcurrencyPolicy, Policy};
+use crate::lint::diagnostic::Diagnostic;
+use crate::parse::entry::Entry;
+use crate::parse::job::{ConcurrencyPolicy, Policy};
 use crate::readers::{Output, is_placeholder};
 
 /// The keys that trigger a timer. They form one list, which an empty assignment to any of them clears.

@@ -1,6 +1,6 @@
 //! Splits unit files, or the output of `systemctl cat`, into units with their drop-ins appended.
 
-use crate::diagnostic::Diagnostic;
+use crate::lint::diagnostic::Diagnostic;
 use crate::readers::{Output, lines};
 
 /// A `Key=value` line.
