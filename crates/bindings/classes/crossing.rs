@@ -15,7 +15,7 @@ impl Crossing {
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate the result.
-    pub fn letters() -> Result<JsValue, Error> {
+    pub fn dead_letters() -> Result<JsValue, Error> {
         to_js(&CrossingView::shipped())
     }
 }

@@ -50,12 +50,12 @@ impl DeliveryLab {
     }
 
     /// Returns the runs of an at-least-once and an at-most-once consumer that both crash before timeline column `before`, counted
-    /// from 0. With `is_mended`, the fixed consumer replaces the second one.
+    /// from 0. With `is_fixed`, the fixed consumer replaces the second one.
     ///
     /// # Errors
     /// As [`DeliveryLab::strategies`].
-    pub fn accident(before: u32, is_mended: bool) -> Result<JsValue, Error> {
-        to_js(&accident(before, is_mended))
+    pub fn accident(before: u32, is_fixed: bool) -> Result<JsValue, Error> {
+        to_js(&accident(before, is_fixed))
     }
 
     /// Opens a link and runs to the end. Returns the final screen.

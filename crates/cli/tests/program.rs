@@ -171,8 +171,8 @@ fn config_reports_the_duplicate_threshold_and_its_fix() {
         findings.iter().find(|it| it["rule"] == code).unwrap()["fix"]["changes"][0]["after"].as_str().unwrap()
     };
     // Applying the fix removes the finding.
-    let mended = SETTINGS.replace("  visibility_timeout_seconds = 60", new("deploy_refused"));
-    let (_, text) = dlq_lab(&["config"], mended.as_bytes());
+    let fixed = SETTINGS.replace("  visibility_timeout_seconds = 60", new("deploy_refused"));
+    let (_, text) = dlq_lab(&["config"], fixed.as_bytes());
     assert!(!text.contains("If the handler runs longer"), "{text}");
     let (_, csv) = dlq_lab(&["config", "--csv"], SETTINGS.as_bytes());
     assert!(csv.starts_with("\"queue\",\"harm\"") && csv.contains("\"deploy_refused\""), "{csv}");

@@ -14,22 +14,22 @@ const AT_MOST_ONCE: &str = "at-most-once";
 const FIXED: &str = "one-transaction";
 
 /// Crashes two consumers before the column `before`, then runs each to its end. The first is at-least-once. The second is
-/// at-most-once or, with `is_mended`, the fix: it records the message ID in the payment's transaction.
+/// at-most-once or, with `is_fixed`, the fix: it records the message ID in the payment's transaction.
 ///
 /// A column of the diagram is one step or one whole transaction, counted from 0. `before` is clamped between 1 and the last
 /// column, because a crash before column 0 loses nothing.
 ///
 /// ```
 /// use delivery::accident;
-/// let balances = |before, is_mended| -> Vec<u32> {
-///     accident(before, is_mended).iter().map(|run| run.scenes.last().unwrap().balance).collect()
+/// let balances = |before, is_fixed| -> Vec<u32> {
+///     accident(before, is_fixed).iter().map(|run| run.scenes.last().unwrap().balance).collect()
 /// };
 /// assert_eq!(balances(2, false), [200, 0]);
 /// assert_eq!(balances(2, true), [200, 100]);
 /// assert_eq!(balances(1, false), [100, 100]);
 /// ```
-pub fn accident(before: u32, is_mended: bool) -> Vec<RunView> {
-    let consumers = [AT_LEAST_ONCE, if is_mended { FIXED } else { AT_MOST_ONCE }];
+pub fn accident(before: u32, is_fixed: bool) -> Vec<RunView> {
+    let consumers = [AT_LEAST_ONCE, if is_fixed { FIXED } else { AT_MOST_ONCE }];
     consumers.into_iter().filter_map(|name| run_with_crash(name, before)).collect()
 }
 

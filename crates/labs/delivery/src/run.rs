@@ -37,7 +37,7 @@ pub enum Place {
 /// A message, as the broker sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Letter {
+pub struct MessageView {
     /// The message's status.
     pub place: Place,
     /// Whether this is a poison message, which fails on every attempt.
@@ -124,7 +124,8 @@ pub struct Scene {
     /// The result of the action that led here; null at the start.
     pub answer: Option<Answer>,
     /// The messages at the broker.
-    pub letters: Vec<Letter>,
+    #[serde(rename = "letters")]
+    pub messages: Vec<MessageView>,
     /// The number of deliveries so far.
     pub sent: u32,
     /// The message in the consumer's memory, counted from 1; 0 is none.
@@ -245,7 +246,7 @@ impl Delivery {
             () if usize::from(state.volatile.hand) == at + 1 => Place::Taken,
             () => Place::Waiting,
         };
-        let letters = self.strategy.messages.iter().enumerate();
+        let messages = self.strategy.messages.iter().enumerate();
         let items = ledger.accounts.iter().enumerate().flat_map(|(at, account)| {
             // An agent's second entry is the notification, which has no amount.
             let amount = self.strategy.messages.get(at).map(|message| message.amount);
@@ -255,7 +256,9 @@ impl Delivery {
         let items: Vec<Item> = items.collect();
         Scene {
             answer: None,
-            letters: letters.map(|(at, it)| Letter { place: place(at), is_poison: it.is_poison }).collect(),
+            messages: messages
+                .map(|(at, it)| MessageView { place: place(at), is_poison: it.is_poison })
+                .collect(),
             sent: 0,
             hand: state.volatile.hand,
             next: 0,

@@ -89,19 +89,19 @@ pub struct Comparison {
     /// The time range to show, in seconds. `None` if it depends on the seed; use [`parting`] then.
     pub span: Option<(u32, u32)>,
     /// The intervention that fixes the problem during the run, if there is one.
-    pub mend: Option<InterventionKind>,
+    pub fix: Option<InterventionKind>,
 }
 
 /// A scene's default comparison. An unknown scene gets only its baseline, with [`Gauge::Waiting`].
 pub fn comparison(scene: &Scene) -> Comparison {
-    let mend = match scene.name {
+    let fix = match scene.name {
         "idle-consumers" => Some(InterventionKind::Partitions(8)),
         "poison" => Some(InterventionKind::Aside(6)),
         "lag-in-time" => Some(InterventionKind::Workers(20)),
         "drain" => Some(InterventionKind::Partitions(16)),
         _ => None,
     };
-    let of = |worlds, result, span| Comparison { worlds, result, span, mend };
+    let of = |worlds, result, span| Comparison { worlds, result, span, fix };
     match scene.name {
         "second-reader" => {
             of(&[(Some("queue"), Gauge::PastRead), (None, Gauge::PastRead)], None, Some((55, 95)))

@@ -20,7 +20,8 @@ pub struct HeldView {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct CrossingView {
     /// Dead letters that were evaluated: held or redriven.
-    pub letters: u64,
+    #[serde(rename = "letters")]
+    pub dead_letters: u64,
     /// Dead letters that were held back, by gate.
     pub held: Vec<HeldView>,
     /// Dead letters that were redriven.
@@ -36,7 +37,7 @@ impl CrossingView {
     ///
     /// ```
     /// let crossing = flow::CrossingView::shipped().unwrap();
-    /// assert_eq!((crossing.letters, crossing.failed + crossing.done), (10_000, crossing.redriven));
+    /// assert_eq!((crossing.dead_letters, crossing.failed + crossing.done), (10_000, crossing.redriven));
     /// ```
     pub fn shipped() -> Option<Self> {
         let scene = Scene::named("redrive")?;
@@ -51,7 +52,7 @@ impl CrossingView {
         let totals = run.figures().totals;
         let held = run.dead.held().map(|(gate, count)| HeldView { reason: gate.reason(), count });
         CrossingView {
-            letters: totals.held + totals.redriven,
+            dead_letters: totals.held + totals.redriven,
             held: held.collect(),
             redriven: totals.redriven,
             failed: totals.died_again,

@@ -68,7 +68,7 @@ impl Flow {
             }
             InterventionKind::Redrive(Way::Rate(it)) => rate(it),
             InterventionKind::Redrive(Way::Canary { first, watch, rate: it, most_failed }) => {
-                within(first, Parameter::Letters)?;
+                within(first, Parameter::DeadLetters)?;
                 within(watch, Parameter::Wait)?;
                 within(most_failed, Parameter::Fail)?;
                 rate(it)

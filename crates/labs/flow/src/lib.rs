@@ -94,7 +94,7 @@ pub use keys::{Keys, Spread, moved, partition};
 pub use link_codec::{Link, Session};
 pub use mechanism::{AlertFrame, MechanismView, OffsetFrame};
 pub use message::{Cause, Census};
-pub use plan::{Growth, MOST_GROWTH, YEARS, Year};
+pub use plan::{Growth, MAX_GROWTH, YEARS, Year};
 pub use retry::{Jitter, Place, Retry};
 pub use scenario::World;
 pub use scene::{SCENES, Scene, Twin};
@@ -106,7 +106,7 @@ pub use snapshot::{KindCounts, PartitionBacklog, SampledMessage, Snapshot};
 pub use tiny::{TinyAction, TinyLog, TinyState};
 pub use track::{Changes, OF_LANE, OF_WORLD, Stand, Track, TrackView};
 pub use view::{
-    Catalogue, FiguresView, FlowView, InterventionName, InterventionView, LetterView, ParameterView,
+    Catalogue, DeadLetterView, FiguresView, FlowView, InterventionName, InterventionView, ParameterView,
     PartitionView, PictureView, SetView, SettingFaultView, SpreadView, Views, WorkerView, WorldView,
     catalogue, parameter_views, scene_names, series_names,
 };

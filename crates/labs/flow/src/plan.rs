@@ -9,7 +9,7 @@ use serde::Serialize;
 pub struct Growth {
     /// Messages per minute in today's peak hour.
     pub rate: u32,
-    /// The annual growth, in percent. At most [`MOST_GROWTH`].
+    /// The annual growth, in percent. At most [`MAX_GROWTH`].
     pub growth: u32,
     /// The time that a consumer takes per message, in microseconds.
     pub service: u32,
@@ -18,7 +18,7 @@ pub struct Growth {
 }
 
 /// The maximum annual growth, in percent: an elevenfold increase.
-pub const MOST_GROWTH: u32 = 1_000;
+pub const MAX_GROWTH: u32 = 1_000;
 
 /// The number of years that a plan covers after today.
 pub const YEARS: usize = 10;
@@ -52,7 +52,7 @@ impl Growth {
         let growth = growth.trim().parse().map_err(|_| fault)?;
         Ok(Growth {
             rate: known(Parameter::Rate, rate)?,
-            growth: within(growth, 0, MOST_GROWTH, None)?,
+            growth: within(growth, 0, MAX_GROWTH, None)?,
             service: known(Parameter::Service, service)?,
             hot_share: known(Parameter::HotShare, hot_share)?,
         })
@@ -83,7 +83,7 @@ impl Growth {
                 work.div_ceil(most).max(beside_hot.map_or(1, |room| (work - hot).div_ceil(room))).max(1);
             let bounded = |number: u128| u64::try_from(number).unwrap_or(u64::MAX);
             let year = Year { rate: bounded(rate), partitions: bounded(partitions), is_too_hot: hot > most };
-            rate = (rate * (100 + u128::from(self.growth.min(MOST_GROWTH)))).div_ceil(100);
+            rate = (rate * (100 + u128::from(self.growth.min(MAX_GROWTH)))).div_ceil(100);
             year
         })
     }

@@ -59,7 +59,8 @@ impl Simulation {
         };
         let nature =
             if world.poison > 0 || state == State::Dead { self.draws.nature.draw(number) } else { 0 };
-        let share = if state == State::Dead { machine::rng::MILLION - world.mended } else { world.poison };
+        let share =
+            if state == State::Dead { machine::rng::MILLION - world.fixed_share } else { world.poison };
         let is_doubtful = state == State::Dead && happens(world.doubtful, lower(nature));
         let sequence_in_key = self.order.number(key);
         Message {

@@ -129,15 +129,15 @@ machine::settings! {
     /// How long a rebalance pauses the group after a consumer joins or leaves.
     Rebalance "rebalance" "g" Unit::Millis, 0..=600_000, 3_000;
     /// The number of messages in the DLQ at the start.
-    Letters "letters" "d" Unit::Count, 0..=1_000_000, 0;
+    DeadLetters "letters" "d" Unit::Count, 0..=1_000_000, 0;
     /// The share of the initial dead letters whose cause has been fixed. The rest fail again.
-    Mended "mended" "dm" Unit::Share, 0..=1_000_000, 1_000_000;
+    FixedShare "mended" "dm" Unit::Share, 0..=1_000_000, 1_000_000;
     /// The share of the initial dead letters with an unknown effect: the last attempt may have applied its side effect.
     Doubtful "doubtful" "dd" Unit::Share, 0..=1_000_000, 0;
     /// Whether a dead letter must pass the lifecycle's gates to be redriven.
     Gates "gates" "dg" NO_YES, 0..=1, 1;
     /// The age limit for redriving a dead letter. 0 means no limit.
-    LetterAge "letter_age" "da" Unit::Millis, 0..=3_000_000_000, 0;
+    DeadLetterAge "letter_age" "da" Unit::Millis, 0..=3_000_000_000, 0;
     /// The latency objective (SLO): the time allowed from producing a message to finishing it.
     Promise "promise" "m" Unit::Millis, 1..=3_000_000_000, 2_000;
     /// The alert threshold: the owner is paged when the DLQ holds more messages than this.
@@ -265,7 +265,9 @@ impl Settings {
         let minutes =
             u128::from(self.get(Parameter::Rate)) * u128::from(self.get(Parameter::Length)) / 60_000;
         let arrivals = minutes * u128::from(percent) / 100;
-        u64::try_from(arrivals).unwrap_or(u64::MAX).saturating_add(u64::from(self.get(Parameter::Letters)))
+        u64::try_from(arrivals)
+            .unwrap_or(u64::MAX)
+            .saturating_add(u64::from(self.get(Parameter::DeadLetters)))
     }
 
     /// Encodes the settings that differ from `other` in the link format.

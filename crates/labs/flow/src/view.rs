@@ -160,7 +160,8 @@ pub struct FlowView {
     /// The worlds shown first, as an index into `worlds` and the metric to compare. The failing ones come before the healthy one.
     pub compared: Vec<(u32, Gauge)>,
     /// The intervention that fixes the problem during the run, with its values. Null if the scene has no such fix.
-    pub mend: Option<(InterventionName, Vec<u32>)>,
+    #[serde(rename = "mend")]
+    pub fix: Option<(InterventionName, Vec<u32>)>,
     /// The interventions that are available now.
     pub deeds: Vec<InterventionName>,
     /// Whether the history has a previous step, and a next step.
@@ -184,7 +185,7 @@ impl Views for Session {
         };
         let worlds = self.worlds();
         let place = |name| worlds.iter().zip(0..).find_map(|(it, place)| (it.name == name).then_some(place));
-        let Comparison { worlds: compared, mend, .. } = comparison(own.scene);
+        let Comparison { worlds: compared, fix, .. } = comparison(own.scene);
         FlowView {
             scene: own.scene.name,
             is_shipped: own.settings == own.scene.setting().settings,
@@ -193,7 +194,7 @@ impl Views for Session {
             scenario: own.settings.to_string(),
             worlds: worlds.iter().map(view).collect(),
             compared: compared.iter().filter_map(|(name, gauge)| Some((place(*name)?, *gauge))).collect(),
-            mend: mend.map(|deed| (InterventionName::of(deed), Intervention { at: 0, deed }.link_parts().1)),
+            fix: fix.map(|deed| (InterventionName::of(deed), Intervention { at: 0, deed }.link_parts().1)),
             deeds: self.lab().actions(self.state()).iter().map(|it| InterventionView::of(it).deed).collect(),
             can_go: [!self.state().is_empty(), !self.history().ahead().is_empty()],
         }
@@ -345,7 +346,7 @@ impl WorkerView {
 /// A dead letter, with its failure metadata.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct LetterView {
+pub struct DeadLetterView {
     /// The message's number. Initial dead letters are numbered separately.
     pub number: u32,
     /// All attempts so far, across redrives.
@@ -389,22 +390,29 @@ pub struct PictureView {
     /// The estimated time at which the backlog is drained, in microseconds from the start. Absent if it never drains.
     pub drains: Option<u64>,
     /// The latest dead letters, newest first.
-    pub letters: Vec<LetterView>,
+    #[serde(rename = "letters")]
+    pub dead_letters: Vec<DeadLetterView>,
     /// The first keys that repartitioning has moved, as (key, from, to).
     pub moved: Vec<(u32, u32, u32)>,
 }
 
-impl LetterView {
-    fn of(run: &Simulation, letter: &DeadLetter) -> Self {
-        let message = &run.messages[letter.slot];
+impl DeadLetterView {
+    fn of(run: &Simulation, dead_letter: &DeadLetter) -> Self {
+        let message = &run.messages[dead_letter.slot];
         let find = |partition: &Partition| {
-            let place = partition.entries.iter().position(|slot| *slot == letter.slot)?;
+            let place = partition.entries.iter().position(|slot| *slot == dead_letter.slot)?;
             Some(partition.base + place as u64)
         };
         let place = run.log.partitions.iter().zip(0..).find_map(|(it, number)| Some((number, find(it)?)));
         let (attempts, cause) = (message.attempts, message.cause);
         // Initial dead letters are numbered from 2³¹, so clear that bit.
-        LetterView { number: message.number & (u32::MAX >> 1), attempts, cause, place, died: letter.died }
+        DeadLetterView {
+            number: message.number & (u32::MAX >> 1),
+            attempts,
+            cause,
+            place,
+            died: dead_letter.died,
+        }
     }
 }
 
@@ -430,11 +438,11 @@ impl PictureView {
             is_rebalancing: run.now < run.log.paused_until,
             is_blocked: run.is_blocked(),
             drains: run.estimate_drain_time(),
-            letters: run
+            dead_letters: run
                 .dead
                 .newest()
                 .take(MAX_DEAD_LETTERS)
-                .map(|letter| LetterView::of(run, letter))
+                .map(|dead_letter| DeadLetterView::of(run, dead_letter))
                 .collect(),
             moved: run.moves().take(MAX_MOVED_KEYS).collect(),
         }

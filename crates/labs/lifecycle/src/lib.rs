@@ -93,8 +93,8 @@ pub use answer::{Answer, Refusal};
 pub use body::Body;
 pub use check::walls;
 pub use check::{
-    Adversary, CaughtView, EdgeView, EndedView, Finding, GateView, Invariant, InvariantView, MOST_RECEIVES,
-    MOST_REDRIVES, MOST_TTL, ProgressView, ReportView, RunView, Situation, TooWide, edge,
+    Adversary, CaughtView, EdgeView, EndedView, Finding, GateView, Invariant, InvariantView, MAX_RECEIVES,
+    MAX_REDRIVES, MAX_TTL, ProgressView, ReportView, RunView, Situation, TooWide, edge,
 };
 pub use event::{Event, EventKind};
 pub use evidence::{Evidence, Fact};

@@ -292,8 +292,8 @@ impl Picture {
         let above = if aim.view == View::Above { [0.0, 0.0, -1.0] } else { [0.0, 0.9, 0.0] };
         let many =
             self.band.map(|_| self.cell(2, self.rows / 2, 3)).map(|[_, up, near]| [stop(3, false), up, near]);
-        if let Some(letter) = many.or(self.message()) {
-            let [left, top] = camera.project(add(letter, above, 1.0));
+        if let Some(message) = many.or(self.message()) {
+            let [left, top] = camera.project(add(message, above, 1.0));
             words.extend([1.0, 0.0, 0.0, 1.0, left, top]);
         }
         words

@@ -17,7 +17,7 @@ pub struct Colours {
     /// Lines, shadows and the envelope's outline.
     pub ink: Colour,
     /// The envelope that represents the message.
-    pub letter: Colour,
+    pub message: Colour,
     /// The frames of openings, and the lane in which nothing is wrong.
     pub pass: Colour,
     /// Held messages, and openings that should be closed.
@@ -42,7 +42,7 @@ impl Colours {
             road: colour(0),
             wall: colour(1),
             ink: colour(2),
-            letter: colour(3),
+            message: colour(3),
             pass: colour(4),
             held: colour(5),
             way: colour(6),
@@ -61,9 +61,9 @@ pub(crate) enum Surface {
     /// The lines between a wall's cells.
     Cells,
     /// An envelope that faces the viewer.
-    Letter,
+    Message,
     /// An envelope flat against a wall.
-    HeldLetter,
+    HeldMessage,
     /// Stripes, for the frame of an opening that should be closed.
     Stripes,
     /// An unshaded colour.
@@ -247,16 +247,16 @@ impl Pieces {
 
     /// Adds the message's path and its shadow on the road.
     fn way(&mut self, picture: &Picture, first: usize, colours: &Colours) {
-        let Some(mut letter) = picture.message() else { return };
+        let Some(mut message) = picture.message() else { return };
         // End the path near the envelope's edge, not at its center.
-        letter[0] -= 0.4;
+        message[0] -= 0.4;
         let next = picture.next();
         for (place, legs) in picture.way.windows(2).enumerate() {
             let [from, to] = legs else { continue };
             if to.is_jump || to.passed < first {
                 continue;
             }
-            let end = if place + 2 == picture.way.len() { letter } else { to.at };
+            let end = if place + 2 == picture.way.len() { message } else { to.at };
             let colour = if to.lane != 3 && to.passed >= 2 {
                 colours.held
             } else if to.passed < next {
@@ -297,9 +297,9 @@ impl Pieces {
     fn message(&mut self, picture: &Picture, view: View, colours: &Colours) {
         let (Some(at), Some(last)) = (picture.message(), picture.way.last()) else { return };
         let lies = last.is_held && picture.flown >= 1.0;
-        let colour = colours.letter;
+        let colour = colours.message;
         if lies {
-            self.solid(at, [0.12, 1.42, 2.2], colour, Surface::HeldLetter);
+            self.solid(at, [0.12, 1.42, 2.2], colour, Surface::HeldMessage);
             for (more, solid) in [(0.45, 0.5), (1.0, 0.28), (1.7, 0.14)] {
                 self.clear(
                     [at[0] + 0.05, at[1], at[2]],
@@ -313,7 +313,7 @@ impl Pieces {
             self.solid(at, [2.2, 0.1, 1.42], colours.ink, Surface::Flat);
             self.solid([at[0], at[1] + 0.1, at[2]], [1.95, 0.1, 1.17], colour, Surface::Flat);
         } else {
-            self.solid(at, [2.2, 1.42, 0.1], colour, Surface::Letter);
+            self.solid(at, [2.2, 1.42, 0.1], colour, Surface::Message);
         }
         // A shadow and a vertical line show the message's height and its position over the road.
         self.clear([at[0], 0.02, at[2]], [3.2, 0.01, 2.2], colours.ink, 0.55, Surface::Shadow);

@@ -67,7 +67,7 @@ impl Picture {
                     let [left, right] = [lane * LANE - HALF, (lane + 1.0) * LANE - HALF];
                     let corners = [[near, left], [far, left], [far, right], [near, right]];
                     let paints = themes.each_ref().map(|colours| {
-                        let [red, green, blue] = if is_wrong { colours.held } else { colours.letter };
+                        let [red, green, blue] = if is_wrong { colours.held } else { colours.message };
                         [red, green, blue, if is_wrong { 0.25 } else { 0.4 }]
                     });
                     let corners = corners.map(|[along, across]| camera.project([along, 0.0, across])).into();
@@ -103,12 +103,12 @@ fn split_at_walls(piece: &Piece) -> Vec<Piece> {
 
 /// Adds the visible faces of a box, shaded as in the WebGL renderer.
 fn faces(piece: &Piece, paints: [Paint; 2], camera: &Camera, shapes: &mut Vec<Shape>) {
-    let is_letter = matches!(piece.surface, Surface::Letter | Surface::HeldLetter);
-    let is_flat = is_letter || matches!(piece.surface, Surface::Flat | Surface::Shadow);
+    let is_message = matches!(piece.surface, Surface::Message | Surface::HeldMessage);
+    let is_flat = is_message || matches!(piece.surface, Surface::Flat | Surface::Shadow);
     let turned = camera.turned();
     let corner = |own: Point| -> Point {
         let [x, y, z] = std::array::from_fn(|side| own[side] * piece.size[side]);
-        let [x, z] = if piece.surface == Surface::Letter {
+        let [x, z] = if piece.surface == Surface::Message {
             [x * turned[0] - z * turned[1], x * turned[1] + z * turned[0]]
         } else {
             [x, z]
@@ -134,9 +134,9 @@ fn faces(piece: &Piece, paints: [Paint; 2], camera: &Camera, shapes: &mut Vec<Sh
             shapes.push(Shape { corners, paints });
         }
     }
-    if is_letter {
+    if is_message {
         const INK: Paint = [0.12, 0.16, 0.28, 1.0];
-        let front = if piece.surface == Surface::Letter { 2 } else { 0 };
+        let front = if piece.surface == Surface::Message { 2 } else { 0 };
         let place = |across: f32, up: f32| {
             let mut own = [0.0, up, 0.0];
             own[front] = if front == 2 { 0.5 } else { -0.5 };

@@ -49,14 +49,26 @@ pub fn text_of(link: &str) -> Option<String> {
         let digits = part.get(1..).filter(|it| it.bytes().all(|it| it.is_ascii_digit()))?;
         numbers[place] = Some(digits.parse::<u32>().ok()?);
     }
-    let [lease, timeout, batch, window, partial, tries, retention, letters, fifo, reserved, most] = numbers;
+    let [
+        visibility_timeout,
+        timeout,
+        batch,
+        window,
+        partial,
+        tries,
+        retention,
+        dlq_retention,
+        fifo,
+        reserved,
+        most,
+    ] = numbers;
     let is_fifo = fifo == Some(1);
     let member =
         |name: &str, value: Option<u32>| value.map_or_else(String::new, |it| format!("  {name} = {it}\n"));
     let kind = if is_fifo { "  fifo_queue = true\n" } else { "" };
     let mut text = format!(
         "resource \"aws_sqs_queue\" \"queue\" {{\n{kind}{}{}",
-        member("visibility_timeout_seconds", lease),
+        member("visibility_timeout_seconds", visibility_timeout),
         member("message_retention_seconds", retention)
     );
     if let Some(tries) = tries {
@@ -68,7 +80,7 @@ pub fn text_of(link: &str) -> Option<String> {
         _ = write!(
             text,
             "resource \"aws_sqs_queue\" \"dlq\" {{\n{kind}{}",
-            member("message_retention_seconds", letters)
+            member("message_retention_seconds", dlq_retention)
         );
     }
     text.push_str("}\n");

@@ -4,7 +4,7 @@ use crate::project::Project;
 use crate::reschedule::hand::Shift;
 use crate::reschedule::plan::Plan;
 use crate::{
-    Acceptance, Clocks, ConcurrencyPolicy, Crontab, Diagnostic, Error, Grip, Held, Lane, Mend, Pair,
+    Acceptance, Clocks, ConcurrencyPolicy, Crontab, Diagnostic, Error, Fix, Grip, Held, Lane, Pair,
     Recurrence, RunTime, Spread, System, Week, WeekView,
 };
 use serde::Serialize;
@@ -66,7 +66,7 @@ pub struct File {
     /// For each cron implementation, how much of the crontab it runs.
     pub crons: Vec<Acceptance>,
     /// The changes that make cron accept the file.
-    pub fixes: Vec<Mend>,
+    pub fixes: Vec<Fix>,
     /// The file with `fixes` applied, if there are any.
     #[serde(skip)]
     pub fixed: Option<Vec<u8>>,

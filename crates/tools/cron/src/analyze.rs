@@ -12,7 +12,7 @@ use crate::readers::{ReadOptions, UnitFiles};
 use crate::reschedule::plan::Plan;
 use crate::reschedule::spread::Rewrite;
 use crate::{
-    Analysis, ClockChange, Clocks, Crontab, Diagnostic, Error, File, Job, MendCode, Options, Peak, Proposal,
+    Analysis, ClockChange, Clocks, Crontab, Diagnostic, Error, File, FixCode, Job, Options, Peak, Proposal,
     Recurrence, Refusal, System, Week, Zone, ZoneLookup,
 };
 use scanner::Input;
@@ -213,8 +213,8 @@ fn clock_change(clocks: &Clocks, home: &str, from: i64) -> Option<ClockChange> {
 }
 
 fn file(name: &str, crontab: &Crontab, options: &Options) -> File {
-    let (bytes, mut fixes) = crontab.mended();
-    fixes.retain(|fix| !options.typed || fix.code != MendCode::Newline);
+    let (bytes, mut fixes) = crontab.fixed();
+    fixes.retain(|fix| !options.typed || fix.code != FixCode::Newline);
     File {
         name: name.to_owned(),
         system: crontab.system,

@@ -41,7 +41,7 @@ pub use analysis::{Analysis, ClockChange, File, Job, Proposal};
 pub use analyze::analyze;
 pub use error::Error;
 pub use lint::acceptance::Cron;
-pub use lint::autofix::{Mend, MendCode};
+pub use lint::autofix::{Fix, FixCode};
 pub use lint::diagnostic::{Diagnostic, Severity};
 pub use lint::finding::{Acceptance, Extent};
 pub use lint::outcome::{Failure, Outcome};

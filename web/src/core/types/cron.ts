@@ -271,13 +271,13 @@ export type Meeting = {
 /** An automatic fix, and the lines that it changed. */
 export type Mend = {
   /** The kind of fix. */
-  code: MendCode;
+  code: FixCode;
   /** The line numbers, from 1, in ascending order. */
   lines: Array<number>;
 };
 
 /** A kind of automatic fix that makes cron accept the file. */
-export type MendCode = 'encoding' | 'line_ends' | 'newline' | 'empty_value' | 'look_alike' | 'dash' | 'remark';
+export type FixCode = 'encoding' | 'line_ends' | 'newline' | 'empty_value' | 'look_alike' | 'dash' | 'remark';
 
 /** A change to one job's schedule. */
 export type Move = {

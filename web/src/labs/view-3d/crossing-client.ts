@@ -7,5 +7,5 @@ import type { CrossingView } from '../../core/types/flow.ts';
 /** Loads what can be asked for them; a press then asks. */
 export async function crossing(): Promise<() => CrossingView | null> {
   await compile(initCrossing, source);
-  return () => Crossing.letters() as CrossingView | null;
+  return () => Crossing.dead_letters() as CrossingView | null;
 }

@@ -342,8 +342,8 @@ fn crash_before_and_finish_stop_at_the_expected_states() {
 
 #[test]
 fn one_crash_duplicates_or_loses_the_payment_unless_the_id_is_recorded() {
-    let ends = |before, is_mended| -> Vec<(&'static str, Verdict, u32, u32, bool)> {
-        let ended = accident(before, is_mended);
+    let ends = |before, is_fixed| -> Vec<(&'static str, Verdict, u32, u32, bool)> {
+        let ended = accident(before, is_fixed);
         let summary = |run: &delivery::RunView| {
             let end = run.scenes.last().unwrap();
             (run.name, end.verdict, end.balance, end.sent, end.has_skipped)
@@ -353,15 +353,15 @@ fn one_crash_duplicates_or_loses_the_payment_unless_the_id_is_recorded() {
     let twice = ("at-least-once", Verdict::Doubled, 200, 2, false);
     assert_eq!(ends(2, false), [twice, ("at-most-once", Verdict::Lost, 0, 1, false)]);
     assert_eq!(ends(2, true), [twice, ("one-transaction", Verdict::Exact, 100, 2, true)]);
-    for is_mended in [false, true] {
-        assert!(ends(1, is_mended).iter().all(|end| end.1 == Verdict::Exact), "nothing was done yet");
-        assert_eq!(ends(0, is_mended), ends(1, is_mended));
-        assert_eq!(ends(9, is_mended), ends(2, is_mended));
+    for is_fixed in [false, true] {
+        assert!(ends(1, is_fixed).iter().all(|end| end.1 == Verdict::Exact), "nothing was done yet");
+        assert_eq!(ends(0, is_fixed), ends(1, is_fixed));
+        assert_eq!(ends(9, is_fixed), ends(2, is_fixed));
     }
     // Just before the crash, one consumer has paid but not acknowledged, and the other has acknowledged but not paid.
     let places = accident(2, false)
         .iter()
-        .map(|run| run.scenes[run.calm as usize].letters[0].place)
+        .map(|run| run.scenes[run.calm as usize].messages[0].place)
         .collect::<Vec<_>>();
     assert_eq!(places, [Place::Taken, Place::Done]);
     let outcomes = accident(2, false)

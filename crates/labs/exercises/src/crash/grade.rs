@@ -64,7 +64,7 @@ impl Exercise for Level {
         let verdict = lab.ledger(&end).verdict;
         let runs = match self.kind {
             Kind::Run => Vec::new(),
-            Kind::Mend => runs_within(&lab.strategy, self.world),
+            Kind::Fix => runs_within(&lab.strategy, self.world),
         };
         Ok(Replay { strategy: lab.strategy, reason, letters, verdict, runs })
     }
@@ -95,10 +95,10 @@ impl Exercise for Level {
     fn used(&self, replay: &Replay) -> usize {
         match self.kind {
             Kind::Run => replay.letters.len(),
-            Kind::Mend if self.order.is_empty() => {
+            Kind::Fix if self.order.is_empty() => {
                 self.strategies.first().is_some_and(|first| first != replay.strategy.name).into()
             }
-            Kind::Mend => replay.strategy.all_steps().len(),
+            Kind::Fix => replay.strategy.all_steps().len(),
         }
     }
 

@@ -15,7 +15,8 @@ pub enum Kind {
     /// Step a consumer to a given outcome.
     Run,
     /// Fix a consumer so that it is correct in every run.
-    Mend,
+    #[serde(rename = "mend")]
+    Fix,
 }
 
 /// An exercise as its file in `web/levels/crash/` defines it; `web/levels/README.md` documents each field.
@@ -76,7 +77,7 @@ impl Level {
         let steps = match self.kind {
             Kind::Run => steps::write::<Delivery>(&actions)?,
             // Only the consumer is graded, not the actions that the learner tried it with.
-            Kind::Mend => String::new(),
+            Kind::Fix => String::new(),
         };
         Some(Submission { steps, said: delivery::strategy_text(&rules.unwrap_or_default()) })
     }

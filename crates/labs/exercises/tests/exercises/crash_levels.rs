@@ -87,8 +87,8 @@ fn no_solution_is_shorter_than_par() {
     for (name, level) in all() {
         match level.kind {
             Kind::Run => assert_eq!(shorter_run(&level), None, "{name}"),
-            Kind::Mend if level.order.is_empty() => assert_eq!(level.par, 1, "{name}"),
-            Kind::Mend => {
+            Kind::Fix if level.order.is_empty() => assert_eq!(level.par, 1, "{name}"),
+            Kind::Fix => {
                 let said = |order: &String| format!("{}_{order}_", level.strategies[0]);
                 let grades: Vec<_> = orders(&level)
                     .iter()
@@ -107,7 +107,7 @@ fn no_solution_is_shorter_than_par() {
 
 #[test]
 fn each_offered_strategy_passes_or_gets_an_explanation() {
-    for (name, level) in all().into_iter().filter(|(_, it)| it.kind == Kind::Mend && it.order.is_empty()) {
+    for (name, level) in all().into_iter().filter(|(_, it)| it.kind == Kind::Fix && it.order.is_empty()) {
         for strategy in &level.strategies {
             for reason in &level.reasons {
                 let grade = level.grade(&submission("", &format!("{strategy}~{reason}")));

@@ -262,9 +262,9 @@ fn a_malformed_link_is_refused() {
 #[test]
 fn the_bulk_redrive_summary_accounts_for_every_dead_letter() {
     let crossing = flow::CrossingView::shipped().unwrap();
-    assert_eq!(crossing.letters, 10_000);
+    assert_eq!(crossing.dead_letters, 10_000);
     let held: u64 = crossing.held.iter().map(|held| held.count).sum();
-    assert_eq!(held + crossing.redriven, crossing.letters);
+    assert_eq!(held + crossing.redriven, crossing.dead_letters);
     assert_eq!(crossing.held[0].reason, lifecycle::HoldReason::UnknownEffect);
     assert_eq!((crossing.redriven, crossing.failed, crossing.done), (9_515, 3_869, 5_646));
 }

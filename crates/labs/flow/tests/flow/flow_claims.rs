@@ -301,18 +301,18 @@ fn a_dead_letter_records_its_cause_attempts_offset_and_time() {
         run.go_until(500_000_000);
         PictureView::of(&run)
     };
-    let letters = picture(&scene("poison")).letters;
-    assert!(letters.len() == 6 && letters.is_sorted_by(|one, next| one.died >= next.died));
-    for letter in letters {
-        assert_eq!((letter.cause, letter.attempts), (Cause::Poison, 6));
-        assert!(letter.place.is_some_and(|(partition, _)| partition < 4));
+    let dead_letters = picture(&scene("poison")).dead_letters;
+    assert!(dead_letters.len() == 6 && dead_letters.is_sorted_by(|one, next| one.died >= next.died));
+    for dead_letter in dead_letters {
+        assert_eq!((dead_letter.cause, dead_letter.attempts), (Cause::Poison, 6));
+        assert!(dead_letter.place.is_some_and(|(partition, _)| partition < 4));
     }
     // A queue has no offsets, and an outage sends valid messages to the DLQ.
     let broken = scene("poison")
         .with(Parameter::Broker, 0)
         .with(Parameter::Poison, 0)
         .with(Parameter::OutageUntil, 600_000);
-    assert!(picture(&broken).letters.iter().all(|it| (it.cause, it.place) == (Cause::Outage, None)));
+    assert!(picture(&broken).dead_letters.iter().all(|it| (it.cause, it.place) == (Cause::Outage, None)));
 }
 
 #[test]
@@ -458,8 +458,8 @@ fn a_canary_redrive_detects_an_unfixed_cause() {
             && it.totals.died_again < 50
     });
     // If the cause is fixed, the redrive continues to the end.
-    let mended = twin("redrive", "canary").with(Parameter::Mended, 1_000_000);
-    mended.assert_for_all_seeds(|it| {
+    let fixed_share = twin("redrive", "canary").with(Parameter::FixedShare, 1_000_000);
+    fixed_share.assert_for_all_seeds(|it| {
         it.totals.redrive_paused.is_none() && it.totals.redriven > 9_000 && it.totals.died_again == 0
     });
 }
@@ -467,7 +467,9 @@ fn a_canary_redrive_detects_an_unfixed_cause() {
 #[test]
 fn an_unfixed_cause_returns_messages_to_the_dlq() {
     scene("redrive").assert_for_all_seeds(|it| it.totals.died_again.abs_diff(3_800) < 300);
-    scene("redrive").with(Parameter::Mended, 1_000_000).assert_for_all_seeds(|it| it.totals.died_again == 0);
+    scene("redrive")
+        .with(Parameter::FixedShare, 1_000_000)
+        .assert_for_all_seeds(|it| it.totals.died_again == 0);
 }
 
 #[test]
@@ -493,7 +495,7 @@ fn redriving_ledger_events_needs_an_approval() {
 #[test]
 fn a_message_is_redriven_only_once() {
     let twice = [60_000, 900_000].map(|at| Intervention { at, deed: InterventionKind::Redrive(Way::All) });
-    let world = World { turns: twice.to_vec(), ..scene("redrive") }.with(Parameter::Mended, 0);
+    let world = World { turns: twice.to_vec(), ..scene("redrive") }.with(Parameter::FixedShare, 0);
     // In the second redrive, the Redrive budget gate holds the messages that failed again, and the Known effect gate holds the
     // same ones as before.
     world.assert_for_all_seeds(|it| {

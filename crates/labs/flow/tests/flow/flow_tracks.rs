@@ -129,7 +129,7 @@ fn a_scenes_fix_drains_its_backlog_within_the_run() {
     let mut fixed = Vec::new();
     for scene in SCENES {
         let compared = comparison(scene);
-        let Some(deed) = compared.mend else { continue };
+        let Some(deed) = compared.fix else { continue };
         let before: Vec<Simulation> = worlds(scene.name).iter().map(|(world, _)| ended(world)).collect();
         // Apply the fix after a backlog has built up, with enough time left to drain it.
         let middle = |(from, until)| u64::from(from + until) * SECOND / 2;

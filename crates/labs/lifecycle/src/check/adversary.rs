@@ -21,11 +21,11 @@ use crate::state::{Hold, State, StateName};
 use machine::{Model, Transition};
 
 /// The largest receive budget that the model checker accepts, so that the counters fit into a packed state.
-pub const MOST_RECEIVES: u8 = 30;
+pub const MAX_RECEIVES: u8 = 30;
 /// The largest redrive budget that the model checker accepts.
-pub const MOST_REDRIVES: u8 = 10;
+pub const MAX_REDRIVES: u8 = 10;
 /// The largest time to live that the model checker accepts, in ticks.
-pub const MOST_TTL: u32 = 120;
+pub const MAX_TTL: u32 = 120;
 
 /// The error for a policy that exceeds the model checker's limits.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -52,12 +52,12 @@ impl Adversary {
     /// Creates the model for `rules`, with unlimited environment changes.
     ///
     /// # Errors
-    /// The policy exceeds [`MOST_RECEIVES`], [`MOST_REDRIVES`] or [`MOST_TTL`].
+    /// The policy exceeds [`MAX_RECEIVES`], [`MAX_REDRIVES`] or [`MAX_TTL`].
     pub fn new(rules: Rules) -> Result<Self, TooWide> {
         let policy = rules.policy;
-        let narrow = policy.receive_budget.get() <= MOST_RECEIVES
-            && policy.redrive_budget <= MOST_REDRIVES
-            && policy.ttl <= MOST_TTL;
+        let narrow = policy.receive_budget.get() <= MAX_RECEIVES
+            && policy.redrive_budget <= MAX_REDRIVES
+            && policy.ttl <= MAX_TTL;
         narrow.then_some(Adversary::unchecked(rules)).ok_or(TooWide)
     }
 

@@ -12,7 +12,7 @@ mod replay;
 mod report;
 pub mod walls;
 
-pub use adversary::{Adversary, MOST_RECEIVES, MOST_REDRIVES, MOST_TTL, TooWide};
+pub use adversary::{Adversary, MAX_RECEIVES, MAX_REDRIVES, MAX_TTL, TooWide};
 pub use finding::{Finding, edge};
 pub use invariant::Invariant;
 pub use report::{

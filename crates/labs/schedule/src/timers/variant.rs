@@ -32,7 +32,7 @@ pub struct Variant {
     /// The identifier used in links, tables and display text.
     pub name: &'static str,
     /// The name of the variant that fixes this one's flaw; `None` if it has no flaw.
-    pub mended_by: Option<&'static str>,
+    pub fixed_by: Option<&'static str>,
     /// How a claim excludes other workers.
     pub claim: Claim,
     /// The lease duration: 1 to 6.
@@ -56,7 +56,7 @@ pub struct Variant {
 /// The correct design, from which the other variants are derived.
 const LEASE: Variant = Variant {
     name: "lease",
-    mended_by: None,
+    fixed_by: None,
     claim: Claim::Lease,
     lease: 2,
     work: 0,
@@ -74,30 +74,30 @@ const LEASE: Variant = Variant {
 /// use schedule::timers::variants;
 /// let variants = variants();
 /// let exists = |name| variants.iter().any(|variant| variant.name == name);
-/// assert!(variants.iter().filter_map(|variant| variant.mended_by).all(exists));
+/// assert!(variants.iter().filter_map(|variant| variant.fixed_by).all(exists));
 /// ```
 pub fn variants() -> [Variant; 10] {
-    let mended = |by| Variant { mended_by: Some(by), ..LEASE };
+    let fixed = |by| Variant { fixed_by: Some(by), ..LEASE };
     [
-        Variant { name: "claimed-without-lease", claim: Claim::Status, cap: None, ..mended("lease") },
+        Variant { name: "claimed-without-lease", claim: Claim::Status, cap: None, ..fixed("lease") },
         Variant {
             name: "as-the-course-writes-it",
             claim: Claim::LeaseOfPending,
             cap: None,
-            ..mended("lease")
+            ..fixed("lease")
         },
         LEASE,
         Variant {
             name: "lease-shorter-than-work",
             work: 3,
             is_unique: false,
-            ..mended("lease-shorter-than-work-with-constraint")
+            ..fixed("lease-shorter-than-work-with-constraint")
         },
         Variant { name: "lease-shorter-than-work-with-constraint", work: 3, ..LEASE },
-        Variant { name: "attempts-without-cap", has_poison: true, cap: None, ..mended("attempts-with-cap") },
+        Variant { name: "attempts-without-cap", has_poison: true, cap: None, ..fixed("attempts-with-cap") },
         Variant { name: "attempts-with-cap", has_poison: true, ..LEASE },
-        Variant { name: "without-skip-locked", skips_locked: false, batch: 1, ..mended("skip-locked") },
+        Variant { name: "without-skip-locked", skips_locked: false, batch: 1, ..fixed("skip-locked") },
         Variant { name: "skip-locked", batch: 1, ..LEASE },
-        Variant { name: "done-before-work", first: First::Mark, ..mended("lease") },
+        Variant { name: "done-before-work", first: First::Mark, ..fixed("lease") },
     ]
 }

@@ -56,7 +56,8 @@ pub struct TimersView {
     pub name: &'static str,
     /// The name of the variant that fixes this one's flaw; null if it has no flaw.
     #[cfg_attr(feature = "types", ts(type = "VariantName | null"))]
-    pub mended_by: Option<&'static str>,
+    #[serde(rename = "mended_by")]
+    pub fixed_by: Option<&'static str>,
     /// Ticks since the start.
     pub now: u8,
     /// Each timer.
@@ -99,7 +100,7 @@ impl Timers {
     pub fn view(&self, state: &State) -> TimersView {
         TimersView {
             name: self.variant.name,
-            mended_by: self.variant.mended_by,
+            fixed_by: self.variant.fixed_by,
             now: state.now,
             rows: std::array::from_fn(|timer| self.row(state, timer)),
             workers: state.workers.map(worker_view),

@@ -34,7 +34,7 @@ const LETTERS: [(Action, char); 10] = [
     (Action::Lapse, 'l'),
     (Action::Sign, 'c'),
     (Action::Ring, 'r'),
-    (Action::Mend, 'm'),
+    (Action::Fix, 'm'),
 ];
 
 impl Default for Variant {

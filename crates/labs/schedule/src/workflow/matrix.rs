@@ -177,7 +177,7 @@ impl World {
             Action::Ring => self.within.rings,
             Action::Crash => state.crashes < self.within.crashes,
             // Manual fixes are excluded: a run that needs one counts as stuck.
-            Action::Mend => false,
+            Action::Fix => false,
         }
     }
 }

@@ -25,7 +25,7 @@ pub enum Action {
     /// The signature timer fires.
     Ring,
     /// An operator unblocks a stuck run by fixing the code or resetting the in-progress marker.
-    Mend,
+    Fix,
 }
 
 /// The result of an action.
@@ -60,7 +60,8 @@ pub enum Answer {
     /// The timer fired.
     Rang,
     /// The code was fixed, or the in-progress marker was reset.
-    Mended,
+    #[serde(rename = "mended")]
+    Fixed,
     /// The action was rejected, and the state is unchanged.
     Refused(Refusal),
 }
@@ -89,7 +90,8 @@ pub enum Refusal {
     /// The process is not waiting for this signature or timer.
     NotAwaited,
     /// The run is not stuck.
-    NothingToMend,
+    #[serde(rename = "nothing_to_mend")]
+    NothingToFix,
     /// The run has reached the limit on crashes or overlaps.
     Enough,
 }
@@ -114,7 +116,7 @@ pub struct Workflow {
     pub variant: Variant,
 }
 
-/// Every action, in the order used by `actions` and by the model checker. The model checker omits the last one, `Mend`.
+/// Every action, in the order used by `actions` and by the model checker. The model checker omits the last one, `Fix`.
 pub(crate) const ACTIONS: [Action; 10] = [
     Action::Poll,
     Action::Step(Which::First),
@@ -125,7 +127,7 @@ pub(crate) const ACTIONS: [Action; 10] = [
     Action::Ring,
     Action::Lapse,
     Action::Crash,
-    Action::Mend,
+    Action::Fix,
 ];
 
 impl Workflow {
@@ -180,13 +182,13 @@ impl Workflow {
             Action::Lapse => self.lapse(state),
             Action::Sign => self.reply(state, Reply::Signed),
             Action::Ring => self.reply(state, Reply::Expired),
-            Action::Mend if !self.is_stuck(state) => Answer::Refused(Refusal::NothingToMend),
-            Action::Mend => {
+            Action::Fix if !self.is_stuck(state) => Answer::Refused(Refusal::NothingToFix),
+            Action::Fix => {
                 let kept = &mut state.durable;
                 kept.is_corrected |= kept.is_unfit;
                 kept.is_unfit = false;
                 kept.claimed_by = None;
-                Answer::Mended
+                Answer::Fixed
             }
         }
     }

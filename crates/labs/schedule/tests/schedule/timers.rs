@@ -201,9 +201,9 @@ fn each_flawed_variant_names_a_correct_one_as_its_fix() {
     let waits = |variant: &Variant| cells(variant).iter().any(|cell| cell.found.waits.is_some());
     for variant in variants() {
         let is_right = worst(&variant) < Verdict::Open && !waits(&variant);
-        assert_eq!(is_right, variant.mended_by.is_none(), "{}", variant.name);
-        if let Some(fixed) = variant.mended_by.map(named) {
-            assert!(fixed.mended_by.is_none(), "{}", variant.name);
+        assert_eq!(is_right, variant.fixed_by.is_none(), "{}", variant.name);
+        if let Some(fixed) = variant.fixed_by.map(named) {
+            assert!(fixed.fixed_by.is_none(), "{}", variant.name);
         }
     }
 }

@@ -343,8 +343,8 @@ fn a_nondeterministic_workflow_resumes_once_the_code_is_fixed() {
     session.open("1.workflow.p~s6~x~l~p~s3...workflow-that-reads-the-clock").unwrap();
     assert_eq!(session.lab().verdict(session.state()), Verdict::Stuck);
     assert_eq!(session.act(&Action::Poll).unwrap().answer, Answer::Refused(Refusal::Unfit));
-    assert_eq!(session.act(&Action::Mend).unwrap().answer, Answer::Mended);
-    assert_eq!(session.act(&Action::Mend).unwrap().answer, Answer::Refused(Refusal::NothingToMend));
+    assert_eq!(session.act(&Action::Fix).unwrap().answer, Answer::Fixed);
+    assert_eq!(session.act(&Action::Fix).unwrap().answer, Answer::Refused(Refusal::NothingToFix));
     assert!(
         session.lab().view(session.state()).lines.iter().all(|line| !line.code.contains("now() < closing"))
     );

@@ -231,7 +231,8 @@ pub enum HandlerFault {
     /// A call is so slow that one of the handler's own timers fires first.
     SlowCall,
     /// The visibility timeout expires while the worker is still running.
-    LeaseExpired,
+    #[serde(rename = "lease_expired")]
+    VisibilityTimeoutExpired,
     /// The producer sends the message again, with a new broker ID.
     DuplicateMessage,
     /// The provider forgets its idempotency keys while a message waits in the queue.
@@ -344,7 +345,8 @@ pub enum HandlerEvent {
     /// The worker crashes.
     Crash,
     /// The worker's message becomes visible again.
-    LeaseExpired,
+    #[serde(rename = "lease_expired")]
+    VisibilityTimeoutExpired,
     /// A copy of a message enters the queue.
     Duplicate {
         /// The copy's broker ID.

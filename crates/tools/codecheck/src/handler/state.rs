@@ -15,7 +15,7 @@ use super::{HandlerFault, HandlerService, HandlerSituation, HandlerWorld};
 pub(super) enum Slot {
     Unused,
     Visible(u8),
-    Leased(u8),
+    InFlight(u8),
     /// Its last delivery has ended, so it is about to move to the DLQ.
     Exhausted {
         justified: bool,
@@ -64,7 +64,7 @@ pub(super) enum Action {
     Crash {
         worker: usize,
     },
-    ExpireLease {
+    ExpireVisibilityTimeout {
         worker: usize,
     },
     Duplicate {
@@ -90,7 +90,7 @@ impl Action {
             Self::Complete { fault, .. } => fault,
             Self::StartOutage(_) => Some(HandlerFault::Outage),
             Self::Crash { .. } => Some(HandlerFault::Crash),
-            Self::ExpireLease { .. } => Some(HandlerFault::LeaseExpired),
+            Self::ExpireVisibilityTimeout { .. } => Some(HandlerFault::VisibilityTimeoutExpired),
             Self::Duplicate { .. } => Some(HandlerFault::DuplicateMessage),
             Self::ExpireKeys => Some(HandlerFault::KeysExpired),
         }
@@ -190,8 +190,8 @@ impl State {
         for (worker, delivery) in self.running() {
             self.completions(worker, tree, &mut actions);
             actions.push(Action::Crash { worker });
-            if self.holds_lease(delivery) {
-                actions.push(Action::ExpireLease { worker });
+            if self.is_in_flight(delivery) {
+                actions.push(Action::ExpireVisibilityTimeout { worker });
             }
         }
         let idle = self.workers.iter().position(Option::is_none);
@@ -239,7 +239,7 @@ impl State {
             _ if self.situation.is_some() => false,
             (CrashOrDuplicate | DuplicateAndExpiry | SecondWorker, Action::Duplicate { .. })
             | (CrashOrDuplicate, Action::Crash { .. })
-            | (SecondWorker, Action::ExpireLease { .. }) => true,
+            | (SecondWorker, Action::ExpireVisibilityTimeout { .. }) => true,
             (PaymentTimeout, Action::Complete { worker, call, fault: Some(_) }) => {
                 tree.replay(self.delivery(worker).node).calls[call].op == Operation::Refund
             }
@@ -314,7 +314,7 @@ impl State {
         }
         match action {
             Action::Deliver { worker, slot, attempt } => {
-                self.queue[slot] = Slot::Leased(attempt);
+                self.queue[slot] = Slot::InFlight(attempt);
                 let now = self.scope.clock(slot, attempt);
                 let message = self.message(slot);
                 let reason = message.reason(self.world, slot, attempt);
@@ -331,7 +331,7 @@ impl State {
                 self.disturb(worker);
                 self.stop(worker);
             }
-            Action::ExpireLease { worker } => {
+            Action::ExpireVisibilityTimeout { worker } => {
                 self.disturb(worker);
                 self.release(self.delivery(worker));
             }
@@ -390,7 +390,7 @@ impl State {
             },
             Operation::Find => self.provider.payments(&call.key).next().map(Payment::to_json),
             Operation::Ack | Operation::Hold => {
-                // The first decision is final, even if it comes from a worker whose lease has expired.
+                // The first decision is final, even if it comes from a worker whose visibility timeout has expired.
                 let delivery = self.delivery(worker);
                 let held = Slot::Held { justified: self.may_give_up(delivery) };
                 let slot = &mut self.queue[delivery.slot];
@@ -403,12 +403,12 @@ impl State {
         })
     }
 
-    fn holds_lease(&self, delivery: Delivery) -> bool {
-        self.queue[delivery.slot] == Slot::Leased(delivery.attempt)
+    fn is_in_flight(&self, delivery: Delivery) -> bool {
+        self.queue[delivery.slot] == Slot::InFlight(delivery.attempt)
     }
 
     fn release(&mut self, delivery: Delivery) {
-        if self.holds_lease(delivery) {
+        if self.is_in_flight(delivery) {
             self.queue[delivery.slot] = match delivery.attempt {
                 MAX_DELIVERIES => Slot::Exhausted { justified: self.may_give_up(delivery) },
                 attempt => Slot::Visible(attempt),

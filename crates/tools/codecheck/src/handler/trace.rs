@@ -75,7 +75,9 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> (HandlerSte
         }
         Action::StartOutage(outage) => (None, Some(outage.service), HandlerEvent::Outage),
         Action::Crash { worker } => (Some(worker), None, HandlerEvent::Crash),
-        Action::ExpireLease { worker } => (Some(worker), Some(Broker), HandlerEvent::LeaseExpired),
+        Action::ExpireVisibilityTimeout { worker } => {
+            (Some(worker), Some(Broker), HandlerEvent::VisibilityTimeoutExpired)
+        }
         Action::Duplicate { message } => (
             None,
             Some(Broker),

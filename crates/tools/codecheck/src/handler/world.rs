@@ -59,7 +59,7 @@ impl HandlerWorld {
             HandlerFault::TimeoutNotDone,
             HandlerFault::TimeoutDone,
             HandlerFault::SlowCall,
-            HandlerFault::LeaseExpired,
+            HandlerFault::VisibilityTimeoutExpired,
             HandlerFault::DuplicateMessage,
             HandlerFault::Outage,
         ];

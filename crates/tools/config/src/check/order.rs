@@ -1,6 +1,6 @@
 //! Model-checks every order of events for one message under a queue's settings, and finds the shortest trace to each hazard.
 //!
-//! The model has no durations. Whether a lease (a visibility timeout or its equivalent) can expire during processing is a flag;
+//! The model has no durations. Whether the visibility timeout (or its equivalent) can expire during processing is a flag;
 //! [`crate::check::replay`] computes the threshold.
 
 use machine::{Bounds, Check, Model, Transition};
@@ -14,11 +14,11 @@ pub(crate) struct Behavior {
     pub(crate) kill_loses: bool,
     /// The message is acknowledged when its consumer is killed.
     pub(crate) kill_settles: bool,
-    /// The lease can expire while the handler is running.
+    /// The visibility timeout can expire while the handler is running.
     pub(crate) run_may_outlive: bool,
-    /// A delivery whose lease expired does not count as an attempt.
-    pub(crate) lease_end_is_free: bool,
-    /// The lease can expire while the received message waits for the handler to start.
+    /// A delivery whose visibility timeout expired does not count as an attempt.
+    pub(crate) timeout_is_no_attempt: bool,
+    /// The visibility timeout can expire while the received message waits for the handler to start.
     pub(crate) wait_may_outlive: bool,
     /// The consumer may be throttled until all attempts are used up.
     pub(crate) slots_may_lack: bool,
@@ -26,7 +26,7 @@ pub(crate) struct Behavior {
     /// The attempt limit: 1 for one attempt, 2 for any larger number, 0 for no limit.
     pub(crate) tries: u8,
     /// A message that uses up its attempts moves to a DLQ.
-    pub(crate) has_letters: bool,
+    pub(crate) keeps_failures: bool,
     /// The consumer can dead-letter a failed message before any delivery limit is reached.
     pub(crate) may_reject: bool,
     /// The retention period ends before the attempts are used up.
@@ -34,11 +34,11 @@ pub(crate) struct Behavior {
     /// A message can expire before it is ever received.
     pub(crate) unread_may_age: bool,
     /// A message can expire in the DLQ before anyone inspects it.
-    pub(crate) letters_may_age: bool,
+    pub(crate) may_expire_in_dlq: bool,
     /// Dead letters are routed to no queue.
-    pub(crate) letters_nowhere: bool,
+    pub(crate) dead_letters_unroutable: bool,
     /// A dead letter can be lost on its way to the DLQ.
-    pub(crate) letters_may_drop: bool,
+    pub(crate) dead_lettering_may_drop: bool,
     /// Inspecting a dead letter can delete it.
     pub(crate) looking_deletes: bool,
     /// The messages behind one that fails have to wait for it.
@@ -222,13 +222,13 @@ fn search(behavior: Behavior) -> Found {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Place {
     Ready,
-    Leased,
+    InFlight,
     Settled,
-    Letter,
+    InDlq,
     Gone,
 }
 
-const PLACES: [Place; 5] = [Place::Ready, Place::Leased, Place::Settled, Place::Letter, Place::Gone];
+const PLACES: [Place; 5] = [Place::Ready, Place::InFlight, Place::Settled, Place::InDlq, Place::Gone];
 
 /// The progress of one delivery of the message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -241,7 +241,7 @@ enum Copy {
 
 const COPIES: [Copy; 4] = [Copy::None, Copy::Waiting, Copy::Running, Copy::Worked];
 
-/// The cause of the latest redelivery: a failure, a lease that expired while running or waiting, or another batch item.
+/// The cause of the latest redelivery: a failure, a visibility timeout that expired while running or waiting, or another batch item.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Cause {
     Failure,
@@ -357,7 +357,7 @@ impl Behavior {
                 let free = find(it, Copy::None).filter(|_| it.place == Place::Ready && !is_given_up)?;
                 it.copies[free] = Copy::Waiting;
                 it.receives = 3.min(it.receives + 1);
-                it.place = Place::Leased;
+                it.place = Place::InFlight;
                 Some(0)
             }
             Event::TurnedAway => {
@@ -376,13 +376,13 @@ impl Behavior {
                 it.copies[copy] = Copy::Worked;
                 it.effects = 2.min(it.effects + 1);
                 // If the message is already in the DLQ, a redrive will repeat this side effect.
-                let is_doubled = it.effects == 2 || it.place == Place::Letter;
+                let is_doubled = it.effects == 2 || it.place == Place::InDlq;
                 Some(if is_doubled { Self::doubled(*it) } else { 0 })
             }
             Event::Settled => {
                 let copy = find(it, Copy::Worked)?;
                 it.copies[copy] = Copy::None;
-                if matches!(it.place, Place::Ready | Place::Leased) {
+                if matches!(it.place, Place::Ready | Place::InFlight) {
                     it.place = Place::Settled;
                 }
                 Some(0)
@@ -391,11 +391,11 @@ impl Behavior {
                 let copy = find(it, Copy::Running)?;
                 it.copies[copy] = Copy::None;
                 it.failed = true;
-                if self.answer_ignored && it.place == Place::Leased {
+                if self.answer_ignored && it.place == Place::InFlight {
                     it.place = Place::Gone;
                     return Some(mark(Hazard::FailureAcknowledged));
                 }
-                if self.failure_drops && it.place == Place::Leased {
+                if self.failure_drops && it.place == Place::InFlight {
                     it.place = Place::Gone;
                     return Some(mark(Hazard::FailureDiscarded));
                 }
@@ -407,7 +407,7 @@ impl Behavior {
                     Batch::Whole => (Copy::Worked, Cause::Batch),
                     Batch::Behind => (Copy::Waiting, Cause::Batch),
                 };
-                let copy = find(it, from).filter(|_| it.place == Place::Leased)?;
+                let copy = find(it, from).filter(|_| it.place == Place::InFlight)?;
                 it.copies[copy] = Copy::None;
                 it.cause = cause;
                 Some(0)
@@ -416,7 +416,7 @@ impl Behavior {
                 let copy = find(it, Copy::Running)?;
                 it.copies[copy] = Copy::None;
                 it.failed = true;
-                if (self.kill_loses || self.kill_settles) && it.place == Place::Leased {
+                if (self.kill_loses || self.kill_settles) && it.place == Place::InFlight {
                     it.place = Place::Gone;
                     return Some(mark(if self.kill_loses {
                         Hazard::LostInCrash
@@ -436,11 +436,11 @@ impl Behavior {
                 let may = (!is_running || self.run_may_outlive)
                     && (!is_waiting || self.wait_may_outlive)
                     && !is_settling;
-                if it.place != Place::Leased || !may {
+                if it.place != Place::InFlight || !may {
                     return None;
                 }
                 it.place = Place::Ready;
-                it.receives -= u8::from(self.lease_end_is_free && is_running && it.receives == 1);
+                it.receives -= u8::from(self.timeout_is_no_attempt && is_running && it.receives == 1);
                 if is_running || is_waiting {
                     it.cause = if is_running { Cause::Run } else { Cause::Wait };
                 }
@@ -466,7 +466,7 @@ impl Behavior {
         let mut marks = 0;
         match event {
             Event::GivenUp if is_idle && is_given_up && !self.ages_first => {
-                it.place = if self.has_letters { Place::Letter } else { Place::Gone };
+                it.place = if self.keeps_failures { Place::InDlq } else { Place::Gone };
                 if self.tries == 1 && it.failed {
                     marks |= mark(Hazard::NeverRetried);
                 }
@@ -476,10 +476,10 @@ impl Behavior {
                 if !it.ran && it.cause == Cause::Batch {
                     marks |= mark(Hazard::RedeliveredWithBatch);
                 }
-                if it.failed && self.has_letters {
+                if it.failed && self.keeps_failures {
                     marks |= if self.is_ordered && self.order_matters { mark(Hazard::Reordered) } else { 0 };
-                    marks |= if self.letters_may_drop { mark(Hazard::DeadLetterDropped) } else { 0 };
-                    if self.letters_nowhere {
+                    marks |= if self.dead_lettering_may_drop { mark(Hazard::DeadLetterDropped) } else { 0 };
+                    if self.dead_letters_unroutable {
                         it.place = Place::Gone;
                         marks |= mark(Hazard::DeadLetterUnroutable);
                     }
@@ -503,11 +503,11 @@ impl Behavior {
                     marks |= if self.dlq_misplaced { mark(Hazard::DlqBypassed) } else { 0 };
                 }
             }
-            Event::LetterAgeEnded if it.place == Place::Letter && self.letters_may_age => {
+            Event::LetterAgeEnded if it.place == Place::InDlq && self.may_expire_in_dlq => {
                 it.place = Place::Gone;
                 marks = mark(Hazard::ExpiredInDlq);
             }
-            Event::LookedAt if it.place == Place::Letter && self.looking_deletes => {
+            Event::LookedAt if it.place == Place::InDlq && self.looking_deletes => {
                 it.place = Place::Gone;
                 marks = mark(Hazard::DeletedByInspection);
             }
@@ -539,18 +539,18 @@ mod tests {
         kill_loses: false,
         kill_settles: false,
         run_may_outlive: false,
-        lease_end_is_free: false,
+        timeout_is_no_attempt: false,
         wait_may_outlive: false,
         slots_may_lack: false,
         batch: Batch::Apart,
         tries: 2,
-        has_letters: true,
+        keeps_failures: true,
         may_reject: false,
         ages_first: false,
         unread_may_age: false,
-        letters_may_age: false,
-        letters_nowhere: false,
-        letters_may_drop: false,
+        may_expire_in_dlq: false,
+        dead_letters_unroutable: false,
+        dead_lettering_may_drop: false,
         looking_deletes: false,
         is_ordered: false,
         order_matters: false,
@@ -577,7 +577,7 @@ mod tests {
             (Behavior { batch: Batch::Behind, ..GOOD }, Hazard::RedeliveredWithBatch),
             (Behavior { tries: 1, ..GOOD }, Hazard::NeverRetried),
             (Behavior { slots_may_lack: true, ..GOOD }, Hazard::DeadLetteredUnprocessed),
-            (Behavior { has_letters: false, ..GOOD }, Hazard::FailureDiscarded),
+            (Behavior { keeps_failures: false, ..GOOD }, Hazard::FailureDiscarded),
             (Behavior { ages_first: true, ..GOOD }, Hazard::ExpiredBeforeDlq),
             (Behavior { tries: 0, ..GOOD }, Hazard::RedeliveredForever),
             (Behavior { kill_loses: true, ..GOOD }, Hazard::LostInCrash),

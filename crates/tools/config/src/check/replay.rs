@@ -9,7 +9,7 @@ const HORIZON: i64 = 30 * 86_400_000;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Timing {
     /// The visibility timeout.
-    pub(crate) lease: i64,
+    pub(crate) visibility_timeout: i64,
     /// The receive count after which a message moves to the DLQ; `None` without a DLQ.
     pub(crate) tries: Option<i64>,
     /// How long the queue keeps a message.
@@ -17,7 +17,7 @@ pub(crate) struct Timing {
     /// The batching window and the handler's timeout.
     pub(crate) run: Option<(i64, i64)>,
     /// The DLQ's retention period, and whether a message's age resets when it moves there.
-    pub(crate) letters: Option<(i64, bool)>,
+    pub(crate) dlq_retention: Option<(i64, bool)>,
 }
 
 /// The simulated delay or outage, with its duration.
@@ -43,7 +43,7 @@ enum End {
     /// The message is redelivered while the first delivery is still being processed.
     Doubled,
     /// The message moves to the DLQ at this age.
-    Letter(i64),
+    InDlq(i64),
     Expired,
 }
 
@@ -78,23 +78,23 @@ impl Timing {
                 return End::Expired;
             }
             if self.tries == Some(receives) {
-                return End::Letter(age);
+                return End::InDlq(age);
             }
             receives += 1;
             let takes = match trouble {
                 Trouble::Running(time) => Some(time),
                 Trouble::Waiting(time) => self.run.map(|(window, run)| window + time + run),
                 Trouble::Failing(until) => (age >= until).then_some(0),
-                Trouble::Busy(until) => (age + self.lease >= until).then_some(0),
+                Trouble::Busy(until) => (age + self.visibility_timeout >= until).then_some(0),
                 Trouble::Unread(_) => Some(0),
                 Trouble::UnreadThenFailing(_) => None,
             };
             match takes {
-                Some(time) if time > self.lease => return End::Doubled,
+                Some(time) if time > self.visibility_timeout => return End::Doubled,
                 Some(_) => return End::Done,
                 // Without an attempt limit, the message is retried until it expires.
                 None if self.tries.is_none() => age = self.retention,
-                None => age += self.lease.max(1000),
+                None => age += self.visibility_timeout.max(1000),
             }
         }
     }
@@ -121,13 +121,9 @@ impl Timing {
     }
 
     /// The greatest age at which a message can move to the DLQ, after a consumer outage of up to `unread`.
-    pub(crate) fn oldest_letter(&self, unread: i64) -> Option<i64> {
+    pub(crate) fn oldest_dead_letter(&self, unread: i64) -> Option<i64> {
         let age = |time| {
-            if let End::Letter(age) = self.replay(Trouble::UnreadThenFailing(time)) {
-                Some(age)
-            } else {
-                None
-            }
+            if let End::InDlq(age) = self.replay(Trouble::UnreadThenFailing(time)) { Some(age) } else { None }
         };
         age(0)?;
         let (mut least, mut most) = (0, unread + 1);
@@ -140,24 +136,24 @@ impl Timing {
 
     /// The shortest time that the DLQ keeps a message, after a consumer outage of up to `unread`.
     pub(crate) fn kept(&self, unread: i64) -> Option<i64> {
-        let (letters, is_anew) = self.letters?;
+        let (dlq_retention, is_anew) = self.dlq_retention?;
         if is_anew {
-            return Some(letters);
+            return Some(dlq_retention);
         }
         // Round down to 100 ms, because the oldest age can be 1 ms short of the retention period.
-        Some((letters - self.oldest_letter(unread)?).max(0) / 100 * 100)
+        Some((dlq_retention - self.oldest_dead_letter(unread)?).max(0) / 100 * 100)
     }
 
     pub(crate) fn margins(&self, unread: i64) -> Margins {
-        let is_letter = |end| matches!(end, End::Letter(_));
+        let is_in_dlq = |end| matches!(end, End::InDlq(_));
         let is_doubled = |end| end == End::Doubled;
-        let fits = self.run.is_some_and(|(_, run)| run <= self.lease);
+        let fits = self.run.is_some_and(|(_, run)| run <= self.visibility_timeout);
         Margins {
             run_doubled_after: self.longest(Trouble::Running, is_doubled),
             wait_doubled_after: if fits { self.longest(Trouble::Waiting, is_doubled) } else { None },
             backlog_lost_after: self.longest(Trouble::Unread, |end| end == End::Expired),
-            failing_dead_after: self.longest(Trouble::Failing, is_letter),
-            busy_dead_after: self.longest(Trouble::Busy, is_letter),
+            failing_dead_after: self.longest(Trouble::Failing, is_in_dlq),
+            busy_dead_after: self.longest(Trouble::Busy, is_in_dlq),
             letter_kept: self.kept(unread),
         }
     }
@@ -173,21 +169,29 @@ mod tests {
     /// Compares the simulation with closed-form formulas, which it does not use itself.
     #[test]
     fn the_replay_agrees_with_the_closed_forms() {
-        for lease in [1_000, 30_000, 180_000, HOUR] {
+        for visibility_timeout in [1_000, 30_000, 180_000, HOUR] {
             for tries in [1, 3, 5, 20] {
-                for (retention, letters) in [(4 * DAY, 14 * DAY), (14 * DAY, 4 * DAY), (DAY, 7 * DAY)] {
-                    let run = Some((0, lease / 6));
-                    let timing =
-                        Timing { lease, tries: Some(tries), retention, run, letters: Some((letters, false)) };
+                for (retention, dlq_retention) in [(4 * DAY, 14 * DAY), (14 * DAY, 4 * DAY), (DAY, 7 * DAY)] {
+                    let run = Some((0, visibility_timeout / 6));
+                    let timing = Timing {
+                        visibility_timeout,
+                        tries: Some(tries),
+                        retention,
+                        run,
+                        dlq_retention: Some((dlq_retention, false)),
+                    };
                     let margins = timing.margins(4 * DAY);
-                    assert_eq!(margins.run_doubled_after, Some(lease));
-                    assert_eq!(margins.wait_doubled_after, Some((lease - lease / 6) / 100 * 100));
-                    let dead = tries * lease;
+                    assert_eq!(margins.run_doubled_after, Some(visibility_timeout));
+                    assert_eq!(
+                        margins.wait_doubled_after,
+                        Some((visibility_timeout - visibility_timeout / 6) / 100 * 100)
+                    );
+                    let dead = tries * visibility_timeout;
                     assert_eq!(timing.dies_first(), dead >= retention);
                     if dead < retention {
-                        assert_eq!(margins.failing_dead_after, Some((tries - 1) * lease));
+                        assert_eq!(margins.failing_dead_after, Some((tries - 1) * visibility_timeout));
                         assert_eq!(margins.busy_dead_after, Some(dead));
-                        let kept = letters - retention.min(4 * DAY + dead);
+                        let kept = dlq_retention - retention.min(4 * DAY + dead);
                         assert_eq!(margins.letter_kept, Some(kept.max(0)), "{timing:?}");
                     }
                 }

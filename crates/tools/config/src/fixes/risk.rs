@@ -28,7 +28,7 @@ const TRADE_OFF: Risk = "trade_off";
 
 /// Why a patch is unsafe for its queue, or `None` if it is safe. A remedy that is not listed here is unsafe.
 pub(crate) fn of(patch: &Patch, model: &QueueModel, system: &str) -> Option<Risk> {
-    let is_rejected = model.violated.iter().any(|(it, _)| *it == Constraint::TimeoutOverLease);
+    let is_rejected = model.violated.iter().any(|(it, _)| *it == Constraint::TimeoutOverVisibility);
     let is_written = |id| matches!(model.fact(id), Fact::Known { place: Some(_), .. });
     // A retention period may be a limit on how long data is stored, unless it only spells out the default.
     let is_chosen =

@@ -161,10 +161,10 @@ fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
     let run = answers.number(if is_renewed { "blocks_the_loop" } else { "longest_run" }).map(|it| it * 1000);
     let behavior = Behavior {
         tries: if tries.is_some_and(|it| it <= 1) { 1 } else { 2 },
-        has_letters: removed.known() != Some(1),
-        letters_may_age: retention.known().is_some_and(|it| it < context.bounds.look),
+        keeps_failures: removed.known() != Some(1),
+        may_expire_in_dlq: retention.known().is_some_and(|it| it < context.bounds.look),
         // A stalled job is redelivered regardless of its `attempts`.
-        lease_end_is_free: true,
+        timeout_is_no_attempt: true,
         run_may_outlive: run.zip(lock.known()).is_some_and(|(run, lock)| run > lock),
         ..Behavior::default()
     };

@@ -289,7 +289,7 @@ fn model(name: &str, span: Span, found: &[Found], context: &Context) -> QueueMod
     let is_late = late.known() == Some(1);
     let behavior = Behavior {
         tries: 2,
-        has_letters: true,
+        keeps_failures: true,
         kill_loses: late.known() == Some(0),
         kill_settles: is_late && rejects.known() == Some(0),
         ..Behavior::default()

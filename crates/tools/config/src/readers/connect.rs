@@ -132,7 +132,7 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
     let reports = answers.truth("connector_reports").filter(|_| !is_source);
     let behavior = Behavior {
         tries: 2,
-        has_letters: true,
+        keeps_failures: true,
         failure_stops: tolerates.known() == Some(0) || (goes_on && reports == Some(false)),
         failure_drops: goes_on && topic.is_none() && !is_managed,
         ..Behavior::default()
@@ -187,12 +187,12 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
         Some(said) => Some(Edit { at: said.span, text: quote("all") }),
         None => line("errors.tolerance", "all"),
     };
-    let letters = line("errors.deadletterqueue.topic.name", &format!("{own}-dlq"));
+    let keep_failures = line("errors.deadletterqueue.topic.name", &format!("{own}-dlq"));
     // Skipping failed records without a DLQ topic would lose them, so the fix adds the topic too.
-    let both = if topic.is_some() { vec![all] } else { vec![all, letters.clone()] };
+    let both = if topic.is_some() { vec![all] } else { vec![all, keep_failures.clone()] };
     let patches = [
         (Remedy::DeadLetterPoison, both.into_iter().collect::<Option<Vec<_>>>()),
-        (Remedy::KeepFailures, letters.map(|it| vec![it])),
+        (Remedy::KeepFailures, keep_failures.map(|it| vec![it])),
     ];
     model.patches =
         patches.into_iter().filter_map(|(remedy, edits)| Patch::of(remedy, edits?, None)).collect();

@@ -64,10 +64,10 @@ pub(super) fn rate_failures(model: &mut QueueModel, is_discard_intended: bool) {
 ///
 /// Two such jobs without retries are enough to lower theirs. A retried job matters more, so it takes three of any kind.
 pub(super) fn rate_convention(models: &mut [QueueModel]) {
-    let discarding = || models.iter().filter(|it| !it.behavior.has_letters);
+    let discarding = || models.iter().filter(|it| !it.behavior.keeps_failures);
     let is_general = discarding().count() >= 3;
     let is_fire_and_forget = discarding().filter(|it| it.behavior.tries == 1).count() >= 2;
-    for model in models.iter_mut().filter(|it| !it.behavior.has_letters) {
+    for model in models.iter_mut().filter(|it| !it.behavior.keeps_failures) {
         if is_general || (is_fire_and_forget && model.behavior.tries == 1) {
             model.note(&no_letters::RULE, Assumption::EXPLICIT_CHOICE);
         }

@@ -90,7 +90,7 @@ pub(crate) fn review(model: &mut QueueModel, purpose: Purpose, answers: &Answers
             let ask = Ask::new(QUESTION, AnswerKind::Truth, vec![(Answer::No, model.behavior, None)]);
             let replies = model.asks.iter_mut().flat_map(|it| &mut it.replies).map(|it| &mut it.1);
             for behavior in replies.chain([&mut model.behavior]) {
-                *behavior = Behavior { tries: 2, has_letters: true, ages_first: false, ..*behavior };
+                *behavior = Behavior { tries: 2, keeps_failures: true, ages_first: false, ..*behavior };
             }
             model.asks.insert(0, ask.missing(QUESTION));
         }

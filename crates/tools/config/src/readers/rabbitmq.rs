@@ -105,7 +105,7 @@ fn read(root: &Node, text: &str, syntax: Syntax, context: &Context) -> Vec<Queue
             // Without its name, neither its policy nor its bindings are known.
             let place = format!("queues[{index}]");
             let asks = vec![Ask::value(&format!("{place}.name"))];
-            let behavior = Behavior { tries: 2, has_letters: true, ..Behavior::default() };
+            let behavior = Behavior { tries: 2, keeps_failures: true, ..Behavior::default() };
             models.push(QueueModel { asks, ..QueueModel::new(place, queue.node.span, behavior) });
         } else if queue.kind != QueueType::Stream && !definitions.dlqs.contains(&index) {
             models.push(definitions.source(queue, route.as_ref(), &mut inspected));
@@ -224,10 +224,11 @@ impl Definitions<'_> {
                 Fact::Known { value: 0, .. } => 1,
                 _ => 2,
             },
-            has_letters: route.is_some() || matches!(limit, Fact::Unknown(_)),
+            keeps_failures: route.is_some() || matches!(limit, Fact::Unknown(_)),
             may_reject: route.is_some(),
-            letters_nowhere: route.is_some_and(|it| !it.is_incomplete && it.reachable().next().is_none()),
-            letters_may_drop: falls_back_to_at_most_once(queue),
+            dead_letters_unroutable: route
+                .is_some_and(|it| !it.is_incomplete && it.reachable().next().is_none()),
+            dead_lettering_may_drop: falls_back_to_at_most_once(queue),
             ..Behavior::default()
         };
         let mut model = new_model(queue, behavior);
@@ -264,12 +265,12 @@ impl Definitions<'_> {
         }
         self.consumer_timeout(&mut model, queue);
         match route {
-            Some(route) if route.targets.is_empty() && !behavior.letters_nowhere => {
+            Some(route) if route.targets.is_empty() && !behavior.dead_letters_unroutable => {
                 // The default exchange has no bindings: without a fixed routing key, the publisher chooses the queue.
                 let is_dynamic = queue.setting("dead-letter-exchange").and_then(Node::text) == Some("")
                     && queue.setting("dead-letter-routing-key").is_none();
                 let missing = (route.candidates.is_empty() && !is_dynamic).then_some("bindings");
-                self.unless(&mut model, "topology", missing, |it| it.letters_nowhere = true);
+                self.unless(&mut model, "topology", missing, |it| it.dead_letters_unroutable = true);
             }
             Some(_) => {}
             None => self.without_dlx(&mut model, queue, &limit),
@@ -307,10 +308,10 @@ impl Definitions<'_> {
     }
 
     fn dlq(&self, queue: &Queue) -> QueueModel {
-        let mut model = new_model(queue, Behavior { tries: 2, has_letters: true, ..Behavior::default() });
+        let mut model = new_model(queue, Behavior { tries: 2, keeps_failures: true, ..Behavior::default() });
         if let Some(ttl) = self.duration(queue, "message-ttl") {
             let kept = ttl.known();
-            model.behavior.letters_may_age = kept.is_some_and(|it| it < self.bounds.look);
+            model.behavior.may_expire_in_dlq = kept.is_some_and(|it| it < self.bounds.look);
             model.margins.letter_kept = kept;
             model.measures.push((Hazard::ExpiredInDlq, Measure { kept, ..Measure::default() }));
             if kept >= Some(DAY) {
@@ -372,19 +373,21 @@ impl Definitions<'_> {
             policy: Some(node),
             questions: Vec::new(),
         };
-        let letters_may_drop = falls_back_to_at_most_once(queue);
+        let dead_lettering_may_drop = falls_back_to_at_most_once(queue);
         let mut model = new_model(
             queue,
-            Behavior { tries: 2, has_letters: true, letters_may_drop, ..Behavior::default() },
+            Behavior { tries: 2, keeps_failures: true, dead_lettering_may_drop, ..Behavior::default() },
         );
         model.patches.extend(self.fixes.reject_publish(queue));
         let limit = self.broker.delivery_limit(queue);
         self.requeue_method(&mut model, queue, &limit);
         self.consumer_timeout(&mut model, queue);
         if queue.setting("dead-letter-exchange").is_some() {
-            self.unless(&mut model, "topology", Some("bindings"), |it| it.letters_nowhere = true);
+            self.unless(&mut model, "topology", Some("bindings"), |it| it.dead_letters_unroutable = true);
         } else {
-            self.unless(&mut model, "has_dlq", Some("x-dead-letter-exchange"), |it| it.has_letters = false);
+            self.unless(&mut model, "has_dlq", Some("x-dead-letter-exchange"), |it| {
+                it.keeps_failures = false;
+            });
         }
         Self::delivery_limit(&mut model, limit, false);
         rabbitmq_spelling::report(queue, &mut model);

@@ -111,14 +111,14 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
             (None, Some(span)) => QueueModel::new(
                 job.name.clone(),
                 span,
-                Behavior { tries: 2, has_letters: true, ..Behavior::default() },
+                Behavior { tries: 2, keeps_failures: true, ..Behavior::default() },
             ),
             (None, None) => continue,
         };
         sidekiq_routing::check(&mut model, &lineage, &application, context);
         if job.span().is_some() || model.unserved.is_some() || !model.asks.is_empty() {
             let inherits = job.options.retry.is_empty() && job.options.dead.is_empty();
-            if inherits && !model.behavior.has_letters { &mut inherited } else { &mut own }.push(model);
+            if inherits && !model.behavior.keeps_failures { &mut inherited } else { &mut own }.push(model);
         } else if server.is_active_job_adapter && is_active_job(&lineage) {
             clean.push(model);
         }
@@ -182,7 +182,7 @@ fn model(lineage: &[&Job], span: Span, application: &Application, context: &Cont
     let fetches = is_reported.then_some(true).or(has_super_fetch).or(answers.truth("super_fetch"));
     let behavior = Behavior {
         tries: if attempts.known() == Some(1) { 1 } else { 2 },
-        has_letters: is_kept,
+        keeps_failures: is_kept,
         // Without a reliable fetch strategy, a job is removed from Redis as soon as it is fetched.
         kill_loses: fetches == Some(false),
         ..Behavior::default()
@@ -214,7 +214,7 @@ fn model(lineage: &[&Job], span: Span, application: &Application, context: &Cont
     let change = |remedy: Remedy, node: Option<&Node>, value: &str| {
         Patch::of(remedy, vec![Edit { at: node?.span, text: value.to_owned() }], None)
     };
-    let letters = if is_never {
+    let keep_failures = if is_never {
         // `retry: 0` keeps the job without running it again.
         let edits = [(retry, "0"), (dead, "true")]
             .into_iter()
@@ -224,7 +224,8 @@ fn model(lineage: &[&Job], span: Span, application: &Application, context: &Cont
         change(Remedy::KeepFailures, dead, "true")
     };
     if is_certain {
-        model.patches = [letters, change(Remedy::AllowRetries, retry, "5")].into_iter().flatten().collect();
+        model.patches =
+            [keep_failures, change(Remedy::AllowRetries, retry, "5")].into_iter().flatten().collect();
     }
     model.facts = vec![(SettingId::MaxAttempts, attempts)];
     job_severity::rate_failures(&mut model, is_discard_intended);

@@ -453,7 +453,7 @@ impl<'a> Application<'a> {
     fn model(&self, handling: ErrorHandling, polling: &[Fact; 2]) -> QueueModel {
         let attempts = self.attempts(&handling.attempts);
         let answer = self.answers.truth("recoverer");
-        let has_letters = match handling.recovery {
+        let keeps_failures = match handling.recovery {
             Recovery::Publishes => true,
             Recovery::Discards | Recovery::Logs | Recovery::Disabled(_) => false,
             Recovery::Unknown(_) => answer != Some(false),
@@ -463,7 +463,7 @@ impl<'a> Application<'a> {
             Fact::Known { value: 1, .. } => 1,
             _ => 2,
         };
-        let behavior = Behavior { tries, has_letters, may_reject: tries == 0, ..Behavior::default() };
+        let behavior = Behavior { tries, keeps_failures, may_reject: tries == 0, ..Behavior::default() };
         let mut model =
             QueueModel::new(handling.topic.unwrap_or("spring.kafka".to_owned()), handling.span, behavior);
         self.check_polling(&mut model, polling);
@@ -477,7 +477,7 @@ impl<'a> Application<'a> {
                 model.rate(&no_letters::RULE, Severity::Warning);
             }
             Recovery::Unknown(name) if answer.is_none() => {
-                let without = Behavior { has_letters: false, ..model.behavior };
+                let without = Behavior { keeps_failures: false, ..model.behavior };
                 model.asks.push(
                     Ask::new("recoverer", AnswerKind::Truth, vec![(Answer::No, without, None)])
                         .missing(&missing(name)),

@@ -48,7 +48,7 @@ fn check(queue: &Queue) -> Vec<Violation> {
             .model
             .fact(SettingId::Retention)
             .known()
-            .is_some_and(|it| it > AMPLE_RETENTION || !queue.model.behavior.has_letters);
+            .is_some_and(|it| it > AMPLE_RETENTION || !queue.model.behavior.keeps_failures);
     queue.if_reachable(Hazard::ExpiredUnread, |found| {
         Violation {
             message: found.measure.after.and(Some(AFTER)),

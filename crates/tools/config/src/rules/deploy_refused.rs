@@ -29,7 +29,7 @@ pub(crate) static RULE: Rule = Rule {
     check,
 };
 
-const TIMEOUT_OVER_LEASE: Text = Text {
+const TIMEOUT_OVER_VISIBILITY: Text = Text {
     en: "AWS rejects a function timeout that exceeds the queue's visibility timeout.",
     th: "AWS ไม่ยอมรับ timeout ของ function ที่นานกว่า visibility timeout ของคิว",
 };
@@ -109,7 +109,7 @@ const SPELLING_HELP: Text = Text {
 /// A constraint that AWS enforces at deployment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Constraint {
-    TimeoutOverLease,
+    TimeoutOverVisibility,
     Concurrency,
     BatchWithoutWindow,
     BatchTooLarge,
@@ -131,8 +131,8 @@ pub(super) fn is_timeout_too_long(finding: &Diagnostic) -> bool {
 fn check(queue: &Queue) -> Vec<Violation> {
     let violations = queue.model.violated.iter().map(|(constraint, patch)| {
         let (reason, message, span) = match constraint {
-            Constraint::TimeoutOverLease => {
-                (TIMEOUT_REASON, TIMEOUT_OVER_LEASE, queue.span_of(SettingId::VisibilityTimeout))
+            Constraint::TimeoutOverVisibility => {
+                (TIMEOUT_REASON, TIMEOUT_OVER_VISIBILITY, queue.span_of(SettingId::VisibilityTimeout))
             }
             Constraint::Concurrency => ("concurrency", CONCURRENCY, queue.span_of(SettingId::MaxConcurrency)),
             Constraint::BatchWithoutWindow => {

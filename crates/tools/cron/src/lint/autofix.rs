@@ -10,7 +10,7 @@ use serde::Serialize;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-pub enum MendCode {
+pub enum FixCode {
     /// The file was converted to UTF-8 without a byte order mark.
     Encoding,
     /// Line endings were converted to LF.
@@ -27,17 +27,17 @@ pub enum MendCode {
     Remark,
 }
 
-impl MendCode {
+impl FixCode {
     /// The stable ID, as in JSON.
     pub fn id(self) -> &'static str {
         match self {
-            MendCode::Encoding => "encoding",
-            MendCode::LineEnds => "line_ends",
-            MendCode::Newline => "newline",
-            MendCode::EmptyValue => "empty_value",
-            MendCode::LookAlike => "look_alike",
-            MendCode::Dash => "dash",
-            MendCode::Remark => "remark",
+            FixCode::Encoding => "encoding",
+            FixCode::LineEnds => "line_ends",
+            FixCode::Newline => "newline",
+            FixCode::EmptyValue => "empty_value",
+            FixCode::LookAlike => "look_alike",
+            FixCode::Dash => "dash",
+            FixCode::Remark => "remark",
         }
     }
 }
@@ -45,9 +45,9 @@ impl MendCode {
 /// An automatic fix, and the lines that it changed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Mend {
+pub struct Fix {
     /// The kind of fix.
-    pub code: MendCode,
+    pub code: FixCode,
     /// The line numbers, from 1, in ascending order.
     pub lines: Vec<u32>,
 }
@@ -55,21 +55,21 @@ pub struct Mend {
 impl Crontab {
     /// Returns the file with the fixes that make the selected cron accept it, or both crons if none is selected, and the list
     /// of those fixes. Other schedulers' files are returned unchanged.
-    pub(crate) fn mended(&self) -> (Vec<u8>, Vec<Mend>) {
+    pub(crate) fn fixed(&self) -> (Vec<u8>, Vec<Fix>) {
         self.fix_text(&self.bytes)
     }
 
-    /// Like [`Self::mended`], for `text`, which is this crontab with some schedules rewritten.
-    pub(crate) fn fix_text(&self, text: &[u8]) -> (Vec<u8>, Vec<Mend>) {
+    /// Like [`Self::fixed`], for `text`, which is this crontab with some schedules rewritten.
+    pub(crate) fn fix_text(&self, text: &[u8]) -> (Vec<u8>, Vec<Fix>) {
         if !self.is_cron_file {
             return (text.to_vec(), Vec::new());
         }
-        let mut mends: Vec<(MendCode, u32)> = Vec::new();
+        let mut fixes: Vec<(FixCode, u32)> = Vec::new();
         if self.saved.has_bom || self.saved.is_utf16 {
-            mends.push((MendCode::Encoding, 1));
+            fixes.push((FixCode::Encoding, 1));
         }
         if self.saved.is_one_line {
-            mends.push((MendCode::LineEnds, 1));
+            fixes.push((FixCode::LineEnds, 1));
         }
         let mut bytes = Vec::with_capacity(text.len() + 1);
         for (number, whole) in (1..).zip(text.split_inclusive(|byte| *byte == b'\n')) {
@@ -77,33 +77,33 @@ impl Crontab {
             let length = raw.iter().rposition(|byte| *byte != b'\r').map_or(0, |last| last + 1);
             let line = raw.get(..length).unwrap_or_default();
             if length < raw.len() {
-                mends.push((MendCode::LineEnds, number));
+                fixes.push((FixCode::LineEnds, number));
             }
             match self.fix_line(line, number) {
                 Some((code, line)) => {
-                    mends.push((code, number));
+                    fixes.push((code, number));
                     bytes.extend(line);
                 }
                 None => bytes.extend_from_slice(line),
             }
             bytes.push(b'\n');
             if raw.len() == whole.len() && !self.is_snippet {
-                mends.push((MendCode::Newline, number));
+                fixes.push((FixCode::Newline, number));
             }
         }
-        mends.sort_unstable();
-        let mut all: Vec<Mend> = Vec::new();
-        for (code, line) in mends {
+        fixes.sort_unstable();
+        let mut all: Vec<Fix> = Vec::new();
+        for (code, line) in fixes {
             match all.last_mut() {
                 Some(last) if last.code == code => last.lines.push(line),
-                _ => all.push(Mend { code, lines: vec![line] }),
+                _ => all.push(Fix { code, lines: vec![line] }),
             }
         }
         (bytes, all)
     }
 
     /// The fixed form of a line that a cron rejects or misreads, or `None` if it needs no fix.
-    fn fix_line(&self, line: &[u8], number: u32) -> Option<(MendCode, Vec<u8>)> {
+    fn fix_line(&self, line: &[u8], number: u32) -> Option<(FixCode, Vec<u8>)> {
         let crons = self.cron.as_ref().map_or(&Cron::ALL[..], std::slice::from_ref);
         let is_taken = |line: &[u8]| {
             !is_data(line) || crons.iter().all(|cron| cron.refuses(line, self.has_user).is_none())
@@ -118,11 +118,11 @@ impl Crontab {
         let plain = || std::str::from_utf8(line).ok().map(|line| look_alike::fix_schedule(line).into_bytes());
         let logged = || Some(line.trim_ascii_start().strip_prefix(b"-")?.to_vec());
         let taken = |line: Option<Vec<u8>>| line.filter(|line| is_taken(line));
-        let by = |code: MendCode| move |line: Vec<u8>| (code, line);
-        let mended = taken(empty())
-            .map(by(MendCode::EmptyValue))
-            .or_else(|| taken(plain()).map(by(MendCode::LookAlike)))
-            .or_else(|| taken(logged()).map(by(MendCode::Dash)));
-        Some(mended.unwrap_or_else(|| (MendCode::Remark, [b"# ", line].concat())))
+        let by = |code: FixCode| move |line: Vec<u8>| (code, line);
+        let fixed = taken(empty())
+            .map(by(FixCode::EmptyValue))
+            .or_else(|| taken(plain()).map(by(FixCode::LookAlike)))
+            .or_else(|| taken(logged()).map(by(FixCode::Dash)));
+        Some(fixed.unwrap_or_else(|| (FixCode::Remark, [b"# ", line].concat())))
     }
 }

@@ -1,6 +1,6 @@
 //! Spreading: shifts jobs as little as possible until no minute exceeds the load limit, and rewrites the crontab.
 
-use crate::lint::autofix::Mend;
+use crate::lint::autofix::Fix;
 use crate::load::occupancy::BusySpan;
 use crate::load::slot::Slot;
 use crate::load::week::{Demand, Job, Week, remove, saturate_u32};
@@ -97,7 +97,7 @@ pub struct Spread {
     /// The total number of pairs whose order changed.
     pub swaps: u32,
     /// The automatic fixes that were also applied, so that cron accepts the file.
-    pub mends: Vec<Mend>,
+    pub mends: Vec<Fix>,
     /// The rewritten and fixed crontab. Moved jobs have new minute and hour fields, and their nicknames are expanded.
     #[serde(skip)]
     pub bytes: Vec<u8>,

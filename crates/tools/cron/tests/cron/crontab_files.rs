@@ -4,7 +4,7 @@
 use crate::analyzed::{
     MONDAY, analyze, analyze_with, analyze_with_user, diagnostics, invalid_fields, job, options, try_analyze,
 };
-use cron::{Analysis, Extent, MendCode, Options, Proposal, Severity, System};
+use cron::{Analysis, Extent, FixCode, Options, Proposal, Severity, System};
 
 fn file(name: &str) -> Vec<u8> {
     std::fs::read(format!("{}/../../../tests/cron/crontabs/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
@@ -94,7 +94,7 @@ fn one_wrong_line_loses_every_job_on_debian() {
         fixed_text(&analysis),
         "0 1 * * * /opt/a/dump\n# 0 24 * * * /opt/a/report\n0 2 * * * /opt/a/clean\n"
     );
-    assert_eq!(analysis.files[0].fixes[0].code, MendCode::Remark);
+    assert_eq!(analysis.files[0].fixes[0].code, FixCode::Remark);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Sentences for the cron analyzer's diagnostics and fixes.
 
 use crate::{Catalog, Language};
-use cron::{Diagnostic, MendCode, System};
+use cron::{Diagnostic, FixCode, System};
 use std::fmt::Display;
 
 static MESSAGES: Catalog = Catalog::new(
@@ -46,7 +46,7 @@ pub fn system_name(system: System, language: Language) -> String {
 }
 
 /// The sentence for a change that makes cron accept a file.
-pub fn fix(code: MendCode, language: Language) -> String {
+pub fn fix(code: FixCode, language: Language) -> String {
     label("fix", code.id(), language)
 }
 

@@ -22,7 +22,8 @@ struct Document<'a> {
     overview: Overview,
     tool_calls: Vec<ToolCall>,
     broken: Vec<Unreadable<'a>>,
-    letters: Entries<'a>,
+    #[serde(rename = "letters")]
+    messages: Entries<'a>,
     #[serde(skip_serializing_if = "Option::is_none")]
     ledger: Option<LedgerMatches>,
     decided_at: i64,
@@ -91,7 +92,7 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
         broken: unreadable
             .map(|it| Unreadable { place: it.place, flaw: it.flaw, file: report.file(it.input) })
             .collect(),
-        letters: Entries(report),
+        messages: Entries(report),
         ledger: analysis.ledger_matches(),
         decided_at: analysis.now(),
         decision,

@@ -2,7 +2,7 @@
 
 use super::handlers::OnFailure;
 use super::index::Index;
-use super::{Function, LONGEST_LEASE, LONGEST_RETENTION, Mapping, Queue, Redrive};
+use super::{Function, LONGEST_RETENTION, MAX_VISIBILITY_TIMEOUT, Mapping, Queue, Redrive};
 use crate::analysis::{Adjustable, Answer, AnswerKind, Measure};
 use crate::check::bounds::Bounds;
 use crate::check::order::{Batch, Behavior, Hazard};
@@ -30,10 +30,10 @@ pub(super) struct Case<'a> {
 /// The resolved settings of a [`Case`]. Durations are in milliseconds.
 pub(super) struct Known<'a> {
     pub(super) name: String,
-    pub(super) lease: Fact,
+    pub(super) visibility_timeout: Fact,
     pub(super) retention: Fact,
     pub(super) tries: Fact,
-    pub(super) letters: Fact,
+    pub(super) dlq_retention: Fact,
     pub(super) run: Fact,
     pub(super) window: Fact,
     pub(super) batch: Fact,
@@ -43,7 +43,7 @@ pub(super) struct Known<'a> {
     /// The DLQ, if it is defined in the inputs.
     pub(super) dlq: Option<&'a Queue>,
     /// Whether the queue is itself a DLQ, in which failed messages stay.
-    pub(super) is_letterbox: bool,
+    pub(super) is_dlq: bool,
     /// The user's overrides of the visibility timeout, retention period, `maxReceiveCount` and DLQ retention period.
     pub(super) tried: [Option<i64>; 4],
 }
@@ -53,8 +53,8 @@ impl Known<'_> {
         self.fifo.known() == Some(1)
     }
 
-    /// The input for computing thresholds; `None` if a required value is unknown. `letters` is the DLQ's retention period.
-    fn timing(&self, letters: Option<i64>, is_lambda: bool) -> Option<Timing> {
+    /// The input for computing thresholds; `None` if a required value is unknown. `dlq_retention` is the DLQ's retention period.
+    fn timing(&self, dlq_retention: Option<i64>, is_lambda: bool) -> Option<Timing> {
         let tries = self.tries.known().filter(|it| *it > 0);
         if self.tries.is_set() && tries.is_none() {
             return None;
@@ -62,11 +62,11 @@ impl Known<'_> {
         // A batch of one is full at its first message, so it does not wait for the window.
         let window = if self.batch.known() == Some(1) { Some(0) } else { self.window.known() };
         Some(Timing {
-            lease: self.lease.known()?,
+            visibility_timeout: self.visibility_timeout.known()?,
             tries,
             retention: self.retention.known()?,
             run: if is_lambda { window.zip(self.run.known()) } else { None },
-            letters: letters.map(|it| (it, self.fifo.known() != Some(0))),
+            dlq_retention: dlq_retention.map(|it| (it, self.fifo.known() != Some(0))),
         })
     }
 }
@@ -74,13 +74,13 @@ impl Known<'_> {
 impl<'a> Case<'a> {
     pub(super) fn model(&self) -> QueueModel {
         let known = self.known();
-        let timing = known.timing(known.letters.known(), self.mapping.is_some());
+        let timing = known.timing(known.dlq_retention.known(), self.mapping.is_some());
         let mut margins = timing.map(|it| it.margins(self.bounds.unread)).unwrap_or_default();
         // This threshold depends only on the visibility timeout, so it is known even if other settings are not.
-        margins.run_doubled_after = margins.run_doubled_after.or(known.lease.known());
+        margins.run_doubled_after = margins.run_doubled_after.or(known.visibility_timeout.known());
         if timing.is_none() {
             // A retention period this short is too short whatever the source queue's settings are.
-            margins.letter_kept = known.letters.known().filter(|it| *it < self.bounds.look);
+            margins.letter_kept = known.dlq_retention.known().filter(|it| *it < self.bounds.look);
         }
         let behavior = self.behavior(&known, timing, margins);
         let consumer = self.mapping.and_then(|it| it.group.as_ref()).map(|it| it.whole);
@@ -134,7 +134,8 @@ impl<'a> Case<'a> {
             queue.map_or_else(|| self.stated(&format!("{name}.{what}")), |it| fact(it).clone())
         };
         let turn = |what: &str, unit, fact| answers.turned(&format!("{what}:{name}"), unit, fact);
-        let (lease, new_lease) = turn("lease", 1000, of_queue("visibility_timeout", |it| &it.visibility));
+        let (visibility_timeout, new_visibility_timeout) =
+            turn("lease", 1000, of_queue("visibility_timeout", |it| &it.visibility));
         let (retention, new_retention) = turn("retention", 1000, of_queue("retention", |it| &it.retention));
         let is_named_fifo = i64::from(name.ends_with(".fifo"));
         let fifo = queue.map_or(Fact::default(is_named_fifo), |it| it.fifo.clone());
@@ -147,7 +148,7 @@ impl<'a> Case<'a> {
         };
         let (tries, new_tries) = turn("tries", 1, tries);
         let dlq = dlq_name.and_then(|it| index.queue(it));
-        let letters = match (dlq_name, dlq, answers.number("dlq_attributes")) {
+        let dlq_retention = match (dlq_name, dlq, answers.number("dlq_attributes")) {
             (None, ..) => Fact::Absent,
             (_, Some(dlq), answer) if answer.is_none() || dlq.retention.known().is_some() => {
                 dlq.retention.clone()
@@ -155,7 +156,7 @@ impl<'a> Case<'a> {
             (.., Some(seconds)) => Fact::default(seconds.saturating_mul(1000)),
             (Some(name), _, None) => elsewhere(name),
         };
-        let (letters, new_letters) = turn("letters", 1000, letters);
+        let (dlq_retention, new_dlq_retention) = turn("letters", 1000, dlq_retention);
         let run = match (function, answers.number("longest_run")) {
             (Some(function), _) => function.timeout.clone(),
             (None, Some(seconds)) => Fact::default(seconds.saturating_mul(1000)),
@@ -164,19 +165,19 @@ impl<'a> Case<'a> {
         };
         let of_mapping = |fact: fn(&Mapping) -> &Fact| mapping.map_or(Fact::Absent, |it| fact(it).clone());
         Known {
-            lease,
+            visibility_timeout,
             retention,
             tries,
-            letters,
+            dlq_retention,
             run,
             window: of_mapping(|it| &it.window),
             batch: of_mapping(|it| &it.batch),
             partial: of_mapping(|it| &it.partial),
             fifo,
             dlq,
-            is_letterbox: redrive == Redrive::None && queue.is_some_and(|it| index.is_letterbox(it)),
+            is_dlq: redrive == Redrive::None && queue.is_some_and(|it| index.is_dlq(it)),
             redrive,
-            tried: [new_lease, new_retention, new_tries, new_letters],
+            tried: [new_visibility_timeout, new_retention, new_tries, new_dlq_retention],
             name,
         }
     }
@@ -202,7 +203,7 @@ impl<'a> Case<'a> {
             Redrive::Unknown(_) => answers.truth("has_dlq") != Some(false),
             Redrive::To { .. } => true,
         };
-        let has_letters = has_dlq || known.is_letterbox;
+        let keeps_failures = has_dlq || known.is_dlq;
         let siblings: Vec<_> = self.index.readers(self.queue).collect();
         Behavior {
             run_may_outlive,
@@ -215,14 +216,14 @@ impl<'a> Case<'a> {
                 _ => Batch::Apart,
             },
             tries: match known.tries.known() {
-                _ if !has_letters => 0,
+                _ if !keeps_failures => 0,
                 Some(1) => 1,
                 _ => 2,
             },
-            has_letters,
-            ages_first: !has_letters || (has_dlq && timing.is_some_and(|it| it.dies_first())),
+            keeps_failures,
+            ages_first: !keeps_failures || (has_dlq && timing.is_some_and(|it| it.dies_first())),
             unread_may_age: known.retention.known().is_some_and(|it| it < bounds.unread),
-            letters_may_age: margins.letter_kept.is_some_and(|it| it < bounds.look),
+            may_expire_in_dlq: margins.letter_kept.is_some_and(|it| it < bounds.look),
             is_ordered: known.is_fifo(),
             order_matters: answers.truth("order_matters") == Some(true),
             answer_ignored: self.nests_failures()
@@ -274,7 +275,8 @@ impl<'a> Case<'a> {
     fn violated(&self, known: &Known) -> Vec<Constraint> {
         let Case { index, queue, function, mapping, .. } = *self;
         let run = known.run.known().filter(|_| function.is_some() && mapping.is_some());
-        let (lease, batch, window) = (known.lease.known(), known.batch.known(), known.window.known());
+        let (visibility_timeout, batch, window) =
+            (known.visibility_timeout.known(), known.batch.known(), known.window.known());
         let is_fifo = known.is_fifo();
         let most = if is_fifo { 10 } else { 10_000 };
         let concurrency = mapping.and_then(|it| it.max_concurrency.known());
@@ -285,7 +287,10 @@ impl<'a> Case<'a> {
         };
         let sources = known.dlq.and_then(|it| it.sources.as_ref());
         let why = [
-            (run.zip(lease).is_some_and(|(run, lease)| run > lease), Constraint::TimeoutOverLease),
+            (
+                run.zip(visibility_timeout).is_some_and(|(run, visibility_timeout)| run > visibility_timeout),
+                Constraint::TimeoutOverVisibility,
+            ),
             (concurrency.is_some_and(|it| !(2..=1000).contains(&it)), Constraint::Concurrency),
             (batch.is_some_and(|it| it > most), Constraint::BatchTooLarge),
             (
@@ -307,8 +312,8 @@ impl<'a> Case<'a> {
         let is_open = |id: &str| answers.number(id).is_none();
         // Assume that the message reaches the DLQ and stays there, so that expiry does not hide what an answer adds.
         let reaching = Behavior {
-            ages_first: behavior.ages_first && !behavior.has_letters,
-            letters_may_age: false,
+            ages_first: behavior.ages_first && !behavior.keeps_failures,
+            may_expire_in_dlq: false,
             ..behavior
         };
         if mapping.is_some() && self.reports_failures(known).is_none() {
@@ -318,17 +323,17 @@ impl<'a> Case<'a> {
         }
         if function.is_none() && is_open("longest_run") {
             let longer = Behavior { run_may_outlive: true, ..reaching };
-            let after = margins.run_doubled_after.or(known.lease.known());
+            let after = margins.run_doubled_after.or(known.visibility_timeout.known());
             let ask = Ask::new("longest_run", AnswerKind::Seconds, vec![(Answer::More, longer, after)]);
             asks.push(Ask { missing: mapping.map(|it| format!("Timeout ({})", it.function)), ..ask });
         }
-        if let Fact::Unknown(name) = &known.letters {
+        if let Fact::Unknown(name) = &known.dlq_retention {
             let missing = if known.dlq.is_some() { name } else { "MessageRetentionPeriod (DLQ)" };
-            let oldest = known.timing(Some(0), false).and_then(|it| it.oldest_letter(bounds.unread));
+            let oldest = known.timing(Some(0), false).and_then(|it| it.oldest_dead_letter(bounds.unread));
             let oldest = if known.is_fifo() { Some(0) } else { oldest };
             // Round up to 100 ms, because the oldest age can be 1 ms short of the retention period.
             let below = oldest.map(|it| bounds.look + (it + 99) / 100 * 100);
-            let shorter = Behavior { letters_may_age: true, ..behavior };
+            let shorter = Behavior { may_expire_in_dlq: true, ..behavior };
             asks.push(
                 Ask::new("dlq_attributes", AnswerKind::Seconds, vec![(Answer::Less, shorter, below)])
                     .missing(missing),
@@ -341,7 +346,7 @@ impl<'a> Case<'a> {
         if let Redrive::Unknown(name) = &known.redrive
             && is_open("has_dlq")
         {
-            let without = Behavior { tries: 0, has_letters: false, ages_first: true, ..behavior };
+            let without = Behavior { tries: 0, keeps_failures: false, ages_first: true, ..behavior };
             asks.push(
                 Ask::new("has_dlq", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing(name),
             );
@@ -351,7 +356,7 @@ impl<'a> Case<'a> {
         let of_mapping =
             mapping.into_iter().flat_map(|it| [&it.batch, &it.window, &it.partial, &it.max_concurrency]);
         let reserved = function.map(|it| &it.reserved);
-        let facts = [&known.lease, &known.retention, &known.fifo]
+        let facts = [&known.visibility_timeout, &known.retention, &known.fifo]
             .into_iter()
             .chain(run)
             .chain(tries)
@@ -373,13 +378,18 @@ impl<'a> Case<'a> {
         let is_placed = matches!(queue.redrive, Redrive::To { place: Some(_), .. });
         let seconds = |fact: &Fact| fact.known().map(|it| it / 1000);
         let adjustable = [
-            ("lease", SettingId::VisibilityTimeout, seconds(&known.lease), LONGEST_LEASE),
+            (
+                "lease",
+                SettingId::VisibilityTimeout,
+                seconds(&known.visibility_timeout),
+                MAX_VISIBILITY_TIMEOUT,
+            ),
             ("retention", SettingId::Retention, seconds(&known.retention), LONGEST_RETENTION),
             ("tries", SettingId::MaxAttempts, known.tries.known().filter(|_| is_placed), 1000),
             (
                 "letters",
                 SettingId::DlqRetention,
-                seconds(&known.letters).filter(|_| known.dlq.is_some()),
+                seconds(&known.dlq_retention).filter(|_| known.dlq.is_some()),
                 LONGEST_RETENTION,
             ),
         ];
@@ -396,14 +406,14 @@ impl<'a> Case<'a> {
         let place = mapping.and_then(|it| it.group.as_ref()).map(|it| it.whole);
         let readers = Fact::Known { value: i64::try_from(count).unwrap_or(i64::MAX), place };
         let facts = [
-            (SettingId::VisibilityTimeout, known.lease),
+            (SettingId::VisibilityTimeout, known.visibility_timeout),
             (SettingId::HandlerTimeout, known.run),
             (SettingId::BatchSize, known.batch),
             (SettingId::BatchWindow, known.window),
             (SettingId::PartialBatchResponse, known.partial),
             (SettingId::MaxAttempts, known.tries),
             (SettingId::Retention, known.retention),
-            (SettingId::DlqRetention, known.letters),
+            (SettingId::DlqRetention, known.dlq_retention),
             (SettingId::DeliveryDelay, queue.map_or(Fact::Absent, |it| it.delay.clone())),
             (SettingId::Fifo, known.fifo),
             (SettingId::ReservedConcurrency, function.map_or(Fact::Absent, |it| it.reserved.clone())),

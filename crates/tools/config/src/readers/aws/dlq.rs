@@ -32,8 +32,8 @@ impl Case<'_> {
         let id = format!("letters:{}", dlq.name);
         let (retention, adjusted) = self.answers.turned(&id, 1000, dlq.retention.clone());
         let kept = retention.known();
-        let letters_may_age = kept.is_some_and(|it| it < self.bounds.look);
-        let behavior = Behavior { tries: 2, has_letters: true, letters_may_age, ..Behavior::default() };
+        let may_expire_in_dlq = kept.is_some_and(|it| it < self.bounds.look);
+        let behavior = Behavior { tries: 2, keeps_failures: true, may_expire_in_dlq, ..Behavior::default() };
         let mut model = QueueModel::new(dlq.name.clone(), dlq.span, behavior);
         model.margins.letter_kept = kept;
         model.measures = vec![(Hazard::ExpiredInDlq, Measure { kept, ..Measure::default() })];

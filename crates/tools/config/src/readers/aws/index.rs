@@ -23,7 +23,7 @@ pub(super) struct Index<'a> {
     of_queues: Vec<Vec<usize>>,
     of_functions: Vec<Vec<usize>>,
     /// For each queue, whether it is a DLQ.
-    letterboxes: Vec<bool>,
+    dlqs: Vec<bool>,
     /// The DLQs that a redrive policy names.
     redrive_targets: BTreeSet<usize>,
     /// The first service that sends to each queue without a role.
@@ -78,7 +78,7 @@ impl<'a> Index<'a> {
             links: Vec::new(),
             of_queues: vec![Vec::new(); queues.len()],
             of_functions: vec![Vec::new(); functions.len()],
-            letterboxes: queues
+            dlqs: queues
                 .iter()
                 .map(|it| {
                     it.sources.as_ref().is_some_and(|it| !it.is_empty())
@@ -117,9 +117,9 @@ impl<'a> Index<'a> {
                 index.senders.entry(at).and_modify(|it| *it = (*it).min(*sender)).or_insert(*sender);
             }
         }
-        for letterbox in dlqs.chain(&stack.letterboxes) {
-            if let Some(at) = place(letterbox, &index.queues, &index.own_queues) {
-                index.letterboxes[at] = true;
+        for dlq in dlqs.chain(&stack.dlqs) {
+            if let Some(at) = place(dlq, &index.queues, &index.own_queues) {
+                index.dlqs[at] = true;
             }
         }
         index.spare = SpareDlqs::of(&index);
@@ -152,8 +152,8 @@ impl<'a> Index<'a> {
         places.iter().map(|it| &self.stack.mappings[*it])
     }
 
-    pub(super) fn is_letterbox(&self, queue: &Queue) -> bool {
-        self.letterboxes.get(self.place_of(queue)) == Some(&true)
+    pub(super) fn is_dlq(&self, queue: &Queue) -> bool {
+        self.dlqs.get(self.place_of(queue)) == Some(&true)
     }
 
     /// Where a queue names the AWS managed key, if a service that cannot use it sends to the queue.

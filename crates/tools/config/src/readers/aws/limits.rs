@@ -1,7 +1,7 @@
 //! The ranges that AWS accepts, as its CloudFormation resource schemas state them.
 
 use super::case::{Case, Known};
-use super::{LONGEST_LEASE, LONGEST_RETENTION, Queue};
+use super::{LONGEST_RETENTION, MAX_VISIBILITY_TIMEOUT, Queue};
 use crate::input::source::Span;
 use crate::model::fact::Fact;
 
@@ -24,7 +24,7 @@ impl Limit {
         let Fact::Known { value, place } = fact else { return None };
         let seconds = |min: i64, max: i64| min * 1000..=max * 1000;
         let range = match self {
-            Limit::VisibilityTimeout => seconds(0, LONGEST_LEASE),
+            Limit::VisibilityTimeout => seconds(0, MAX_VISIBILITY_TIMEOUT),
             Limit::Retention => seconds(60, LONGEST_RETENTION),
             Limit::Delay => seconds(0, 900),
             Limit::ReceiveCount => 1..=1000,
@@ -46,7 +46,7 @@ impl Case<'_> {
     /// The first invalid value of the queue, its DLQ or its consumer.
     pub(super) fn out_of_range(&self, known: &Known) -> Option<OutOfRange> {
         Limit::VisibilityTimeout
-            .check(&known.lease)
+            .check(&known.visibility_timeout)
             .or_else(|| Limit::Retention.check(&known.retention))
             .or_else(|| Limit::Delay.check(&self.queue?.delay))
             .or_else(|| Limit::ReceiveCount.check(&known.tries))

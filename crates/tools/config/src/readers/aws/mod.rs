@@ -46,7 +46,7 @@ pub(crate) const TIMEOUT: i64 = 3;
 pub(crate) const BATCH: i64 = 10;
 
 /// The maximum visibility timeout and retention period of an SQS queue, in seconds.
-const LONGEST_LEASE: i64 = 43_200;
+const MAX_VISIBILITY_TIMEOUT: i64 = 43_200;
 pub(crate) const LONGEST_RETENTION: i64 = 1_209_600;
 
 /// The queue-related resources of one template or configuration.
@@ -56,7 +56,7 @@ pub(crate) struct Stack {
     pub(crate) functions: Vec<Function>,
     pub(crate) mappings: Vec<Mapping>,
     /// References to the DLQs of functions, topics and rules.
-    pub(crate) letterboxes: Vec<String>,
+    pub(crate) dlqs: Vec<String>,
     /// The names of the queues whose output another module may use as its DLQ.
     pub(crate) exported_dlqs: BTreeSet<String>,
     /// References to functions that are invoked asynchronously.
@@ -260,7 +260,7 @@ impl Stack {
         let consumed = models.len();
         for queue in self.queues.iter().filter(|it| index.readers(Some(it)).next().is_none()) {
             let case = case(Some(queue), None, None);
-            if !index.is_letterbox(queue) || matches!(queue.redrive, Redrive::To { .. }) {
+            if !index.is_dlq(queue) || matches!(queue.redrive, Redrive::To { .. }) {
                 let mut model = case.model();
                 let purpose = self.purpose(queue, context.shared_dlqs);
                 if let Some(purpose) = purpose.filter(|_| queue.redrive == Redrive::None) {

@@ -12,7 +12,7 @@ use crate::rules::{Rule, backlog_expires, dead_untried, letters_expire, run_outl
 /// A setting's name in Terraform, then in CloudFormation and the AWS API.
 type Names = [&'static str; 2];
 
-const LEASE: Names = ["visibility_timeout_seconds", "VisibilityTimeout"];
+const VISIBILITY_TIMEOUT: Names = ["visibility_timeout_seconds", "VisibilityTimeout"];
 pub(super) const RETENTION: Names = ["message_retention_seconds", "MessageRetentionPeriod"];
 const CONCURRENCY: Names = ["maximum_concurrency", "MaximumConcurrency"];
 const WINDOW: Names = ["maximum_batching_window_in_seconds", "MaximumBatchingWindowInSeconds"];
@@ -87,17 +87,17 @@ impl Case<'_> {
     }
 
     /// Raises the visibility timeout to six times the function timeout plus the batching window, as AWS recommends.
-    fn longer_lease(&self, remedy: Remedy, known: &Known) -> Option<Patch> {
+    fn longer_visibility_timeout(&self, remedy: Remedy, known: &Known) -> Option<Patch> {
         let window = known.window.known().unwrap_or_default();
         let advised = |run: i64, window: i64| run.saturating_mul(6).saturating_add(window);
         // The slowest consumer decides, so that the fixes for one queue agree.
         let all = self.index.consumers(self.queue?).filter_map(|(function, mapping)| {
             Some(advised(function.timeout.known()?, mapping.window.known()?))
         });
-        let seconds =
-            (all.fold(advised(known.run.known()?, window), i64::max) / 1000).min(super::LONGEST_LEASE);
-        let is_longer = seconds * 1000 > known.lease.known()?;
-        let patch = self.attribute(remedy, self.queue?, LEASE, seconds).filter(|_| is_longer)?;
+        let seconds = (all.fold(advised(known.run.known()?, window), i64::max) / 1000)
+            .min(super::MAX_VISIBILITY_TIMEOUT);
+        let is_longer = seconds * 1000 > known.visibility_timeout.known()?;
+        let patch = self.attribute(remedy, self.queue?, VISIBILITY_TIMEOUT, seconds).filter(|_| is_longer)?;
         Some(Self::within_retention(patch, known, seconds * 1000))
     }
 
@@ -116,7 +116,9 @@ impl Case<'_> {
     pub(super) fn make_valid(&self, why: Constraint, known: &Known) -> Option<Patch> {
         let mapping = self.mapping;
         let edit = match why {
-            Constraint::TimeoutOverLease => return self.longer_lease(Remedy::UseValidValue, known),
+            Constraint::TimeoutOverVisibility => {
+                return self.longer_visibility_timeout(Remedy::UseValidValue, known);
+            }
             Constraint::Concurrency => {
                 let nearest = mapping?.max_concurrency.known()?.clamp(2, 1000);
                 self.setting(mapping?.scaling.as_ref(), CONCURRENCY, &nearest.to_string())
@@ -136,8 +138,9 @@ impl Case<'_> {
             self.attribute(remedy, self.queue?, RETENTION, seconds.clamp(60, LONGEST_RETENTION))
         };
         // The receive count that lasts through the assumed throttling period.
-        let lease = known.lease.known().filter(|it| *it > 0);
-        let slots = || Some(((self.bounds.busy + lease? - 1) / lease?).clamp(1, 1000));
+        let visibility_timeout = known.visibility_timeout.known().filter(|it| *it > 0);
+        let slots =
+            || Some(((self.bounds.busy + visibility_timeout? - 1) / visibility_timeout?).clamp(1, 1000));
         let group = self.mapping.and_then(|it| it.group.as_ref());
         let is_yaml = group.is_some_and(|it| it.syntax == Syntax::Yaml);
         let value = if is_yaml { "[ReportBatchItemFailures]" } else { "[\"ReportBatchItemFailures\"]" };
@@ -149,8 +152,8 @@ impl Case<'_> {
             partial.clone()
         };
         let patches = [
-            self.longer_lease(Remedy::CoverRunTime, known),
-            self.longer_lease(Remedy::CoverWaitTime, known),
+            self.longer_visibility_timeout(Remedy::CoverRunTime, known),
+            self.longer_visibility_timeout(Remedy::CoverWaitTime, known),
             retention(Remedy::RetainThroughOutage, unread),
             retention(Remedy::RetainThroughRetries, tried),
             known.dlq.and_then(|it| self.extend_dlq_retention(it)),
@@ -166,12 +169,14 @@ impl Case<'_> {
 
     /// The patches that write the user's overrides of adjustable settings.
     pub(super) fn adjustments(&self, known: &Known) -> Vec<(&'static Rule, Patch)> {
-        let [lease, retention, tries, letters] = known.tried;
+        let [visibility_timeout, retention, tries, dlq_retention] = known.tried;
         let changes = [
-            lease.and_then(|it| self.attribute(Remedy::CoverRunTime, self.queue?, LEASE, it)),
+            visibility_timeout
+                .and_then(|it| self.attribute(Remedy::CoverRunTime, self.queue?, VISIBILITY_TIMEOUT, it)),
             retention.and_then(|it| self.attribute(Remedy::RetainThroughOutage, self.queue?, RETENTION, it)),
             tries.and_then(|it| self.tries(Remedy::SurviveThrottling, it)),
-            letters.and_then(|it| self.attribute(Remedy::ExtendDlqRetention, known.dlq?, RETENTION, it)),
+            dlq_retention
+                .and_then(|it| self.attribute(Remedy::ExtendDlqRetention, known.dlq?, RETENTION, it)),
         ];
         let rules =
             [&run_outlives_lease::RULE, &backlog_expires::RULE, &dead_untried::RULE, &letters_expire::RULE];

@@ -20,14 +20,14 @@ pub(super) fn model(
 ) -> QueueModel {
     let tries = if function.retries.known() == Some(0) { 1 } else { 2 };
     let behavior =
-        Behavior { is_pushed: true, tries, has_letters: function.keeps_failures, ..Behavior::default() };
+        Behavior { is_pushed: true, tries, keeps_failures: function.keeps_failures, ..Behavior::default() };
     let span = function.group.as_ref().map_or(Span::DETACHED, |it| it.whole);
     let mut model = QueueModel::new(function.name.clone(), span, behavior);
     model.facts = vec![(SettingId::HandlerTimeout, function.timeout.clone())];
     if function.declaration == Declaration::Module {
         let ask = Ask::value(&format!("{}.dead_letter_config", function.name));
         match answers.truth(&ask.id) {
-            Some(has_dlq) => model.behavior.has_letters = has_dlq,
+            Some(has_dlq) => model.behavior.keeps_failures = has_dlq,
             None => model.asks.push(Ask { kind: AnswerKind::Truth, ..ask }),
         }
     }

@@ -44,7 +44,7 @@ impl<'a> SpareDlqs<'a> {
     pub(super) fn of(index: &Index<'a>) -> Self {
         let (mut spare, stack) = (SpareDlqs::default(), index.stack);
         let mut used: BTreeSet<_> =
-            stack.letterboxes.iter().filter_map(|it| Some(index.queue(it)?.name.as_str())).collect_tree();
+            stack.dlqs.iter().filter_map(|it| Some(index.queue(it)?.name.as_str())).collect_tree();
         for queue in &stack.queues {
             let Redrive::To { dlq, .. } = &queue.redrive else { continue };
             let Some(dlq) = index.queue(dlq) else { continue };
@@ -61,13 +61,13 @@ impl<'a> SpareDlqs<'a> {
                 spare.by_stem.extend(names(dlq).map(|it| (stem(it), dlq)));
             }
         }
-        let sources = stack.queues.iter().filter(|it| !index.is_letterbox(it));
+        let sources = stack.queues.iter().filter(|it| !index.is_dlq(it));
         let owners: BTreeSet<_> =
             sources.flat_map(names).map(stem).filter(|it| !it.is_empty()).collect_tree();
         let mut scopes = BTreeMap::<_, (Vec<_>, usize)>::new();
         for queue in unconnected() {
             let (dlqs, sources) = scopes.entry(split_scope(&queue.name).0).or_default();
-            if !index.is_letterbox(queue) {
+            if !index.is_dlq(queue) {
                 *sources += usize::from(spare.named_after(queue).is_none());
             } else if names(queue).all(|it| !owners.contains(&stem(it))) {
                 dlqs.push(queue);

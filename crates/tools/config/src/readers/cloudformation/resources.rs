@@ -116,7 +116,7 @@ impl<'a> Template<'a> {
     pub(crate) fn find_dlqs(&mut self, node: &Node, is_target: bool) {
         if is_target {
             let target = self.resolve(node);
-            self.stack.letterboxes.extend(reference(Some(&target)));
+            self.stack.dlqs.extend(reference(Some(&target)));
         }
         for item in node.items() {
             self.find_dlqs(item, is_target);
@@ -196,7 +196,7 @@ impl<'a> Template<'a> {
                 // The CDK appends a hash to the construct's name.
                 let stem = name.get(..name.len().saturating_sub(8)).unwrap_or_default();
                 if name[stem.len()..].bytes().all(|it| it.is_ascii_hexdigit()) && aws::is_dlq_name(stem) {
-                    self.stack.letterboxes.push(name.clone());
+                    self.stack.dlqs.push(name.clone());
                 }
                 self.note_inputs(&name, &properties);
                 self.stack.check_spelling(&name, keys(&properties), spelling::QUEUE_PROPERTIES);

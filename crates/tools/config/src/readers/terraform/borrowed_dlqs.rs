@@ -50,7 +50,7 @@ fn add_project(project: &[&SourceFile], context: Context, shared: &mut SharedDlq
         Redrive::To { dlq, .. } => Some(dlq),
         _ => None,
     });
-    for reference in redrive_targets.chain(&stack.letterboxes) {
+    for reference in redrive_targets.chain(&stack.dlqs) {
         if let Some(name) = name_in_arn(reference).or_else(|| name_in_data_source(reference, &by_address)) {
             shared.add_name(name);
         } else if reference.contains(REMOTE_STATE)

@@ -218,13 +218,13 @@ impl<'a> Builder<'a> {
         match &node.value {
             Value::Text(policy) if policy.contains("deadLetterTargetArn") => {
                 if let Redrive::To { dlq, .. } = self.redrive(Some(node)) {
-                    self.stack.letterboxes.push(dlq);
+                    self.stack.dlqs.push(dlq);
                 }
             }
             Value::Text(name) | Value::Unknown(name)
                 if is_destination && (is_unknown(node) || name.contains(':')) =>
             {
-                self.stack.letterboxes.push(self.resolve(name));
+                self.stack.dlqs.push(self.resolve(name));
             }
             _ => {}
         }

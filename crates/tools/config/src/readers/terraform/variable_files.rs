@@ -143,7 +143,7 @@ pub(super) fn ask(models: &mut Vec<QueueModel>, switches: &[Switch], overrides: 
         switches.iter().filter(|it| !asked.contains(&it.variable)).take(crate::readers::aws::MAX_INPUTS)
     {
         if models.is_empty() {
-            let behavior = Behavior { tries: 2, has_letters: true, ..Behavior::default() };
+            let behavior = Behavior { tries: 2, keeps_failures: true, ..Behavior::default() };
             models.push(QueueModel::new(address.clone(), *span, behavior));
         }
         for model in models.iter_mut() {
