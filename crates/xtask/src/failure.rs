@@ -49,6 +49,7 @@ pub(crate) fn all(outcomes: impl IntoIterator<Item = Outcome>) -> Outcome {
     joined.map_or(Ok(()), Err)
 }
 
+/// The text has colors, so print it with `anstream`.
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "\x1b[31mfailed:\x1b[0m {}\n\x1b[1mnext:\x1b[0m {}", self.what, self.next)

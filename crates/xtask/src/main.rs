@@ -93,7 +93,7 @@ fn main() -> ExitCode {
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
-            eprintln!("{failure}");
+            anstream::eprintln!("{failure}");
             ExitCode::FAILURE
         }
     }
@@ -108,7 +108,7 @@ fn target() -> PathBuf {
 
 /// Prints a progress heading.
 fn say(what: &str) {
-    println!("\x1b[1m== {what}\x1b[0m");
+    anstream::println!("\x1b[1m== {what}\x1b[0m");
 }
 
 /// Runs the steps in order, and stops at the first failure.

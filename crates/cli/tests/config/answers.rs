@@ -9,7 +9,8 @@ fn every_printed_answer_is_accepted_and_closes_its_question() {
         let (directory, name) = (input.parent().unwrap(), input.file_name().unwrap().to_str().unwrap());
         let report = Run::with_arguments(directory, &[name, "--verbose", "--no-redact"]).text;
         for printed in report.lines().filter_map(|it| it.strip_prefix("    --answer ")) {
-            let (id, kind) = printed.trim_matches('\'').rsplit_once('=').unwrap();
+            let unquoted = printed.replace('\'', "");
+            let (id, kind) = unquoted.rsplit_once('=').unwrap();
             let values: &[&str] = match kind {
                 "yes" => &["yes", "no"],
                 "SECONDS" => &["60"],

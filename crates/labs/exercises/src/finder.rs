@@ -4,6 +4,7 @@
 
 use crate::code::{CODE_MARK, Code};
 use crate::hand_in::{self, Part};
+use percent_encoding::percent_decode_str;
 
 pub(crate) const PASS_MARK: &str = "dlqs1.";
 const CHECKSUM_LENGTH: usize = 7;
@@ -163,15 +164,12 @@ fn is_code_character(character: char) -> bool {
 fn code(candidate: &str) -> Option<(usize, String)> {
     let rest = candidate.splitn(6, '.').nth(5)?;
     let length = candidate.len() - rest.len() + CHECKSUM_LENGTH;
-    let mut text = CODE_MARK.to_owned();
     // Mail and chat programs percent-encode the `~` and `:` of a progress link.
-    let mut pieces = candidate.get(CODE_MARK.len()..length)?.split('%');
-    text.push_str(pieces.next()?);
-    for piece in pieces {
-        let (digits, after) = piece.split_at_checked(2)?;
-        text.push(char::from(u8::from_str_radix(digits, 16).ok().filter(u8::is_ascii_graphic)?));
-        text.push_str(after);
+    let decoded = percent_decode_str(candidate.get(CODE_MARK.len()..length)?).decode_utf8().ok()?;
+    if decoded.contains(char::is_control) {
+        return None;
     }
+    let text = [CODE_MARK, &decoded].concat();
     Code::read(&text).ok().map(|_| (length, text))
 }
 

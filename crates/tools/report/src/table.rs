@@ -1,7 +1,7 @@
 //! Aligned columns for a terminal.
 
 use std::fmt;
-use unicode_width::UnicodeWidthStr as _;
+use unicode_width::UnicodeWidthStr;
 
 /// A terminal style, for [`Options::paint`](crate::Options::paint).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -51,7 +51,5 @@ impl fmt::Display for Table {
 
 /// The width on screen, without color codes.
 fn width(cell: &str) -> usize {
-    let mut parts = cell.split('\u{1b}');
-    let first = parts.next().unwrap_or_default().width();
-    first + parts.filter_map(|part| part.split_once('m')).map(|(_, text)| text.width()).sum::<usize>()
+    anstream::adapter::strip_str(cell).map(UnicodeWidthStr::width).sum()
 }

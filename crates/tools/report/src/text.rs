@@ -20,11 +20,8 @@ pub fn printable(text: &str) -> Cow<'_, str> {
 
 /// Quotes text, if it needs that, so that a POSIX shell reads it as one word.
 pub fn shell_word(text: &str) -> Cow<'_, str> {
-    if !text.is_empty() && text.chars().all(|it| it.is_alphanumeric() || "._-/:".contains(it)) {
-        text.into()
-    } else {
-        format!("'{}'", text.replace('\'', r"'\''")).into()
-    }
+    // With NUL allowed, quoting cannot fail.
+    shlex::Quoter::new().allow_nul(true).quote(text).unwrap_or_default()
 }
 
 pub(crate) fn escape(text: &str, needs_escape: fn(char) -> bool) -> Cow<'_, str> {

@@ -76,10 +76,8 @@ fn checksums(folder: &Path) -> std::io::Result<String> {
     names.sort();
     let mut lines = String::new();
     for name in names {
-        for byte in Sha256::digest(fs::read(folder.join(&name))?) {
-            let _ = write!(lines, "{byte:02x}");
-        }
-        let _ = writeln!(lines, "  {}", name.display());
+        let digest = Sha256::digest(fs::read(folder.join(&name))?);
+        let _ = writeln!(lines, "{:x}  {}", base16ct::HexDisplay(&digest), name.display());
     }
     Ok(lines)
 }

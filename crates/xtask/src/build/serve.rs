@@ -37,7 +37,7 @@ pub(crate) fn serve() -> Outcome {
             // The compiler has already printed its errors. A module that compiled earlier is still served.
             Err(failure) => {
                 write_status(pending, "failed")?;
-                eprintln!(
+                anstream::eprintln!(
                     "{}",
                     failure.with_next("Fix the errors above. Saving a Rust file compiles it again.")
                 );

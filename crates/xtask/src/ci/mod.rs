@@ -254,7 +254,7 @@ fn report(finished: &[Finished]) -> Outcome {
     let mut failed = Vec::new();
     for Finished { name, outcome, .. } in finished {
         if let Err(failure) = outcome {
-            eprintln!("{name}\n{failure}");
+            anstream::eprintln!("{name}\n{failure}");
             failed.push(name.as_str());
         }
     }

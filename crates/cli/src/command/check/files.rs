@@ -4,7 +4,7 @@ use crate::command::{Context, Error};
 use codecheck::lifecycle::Report;
 use codecheck::{STATE_MACHINE, SourceLanguage, task_sources};
 use report::check::{FileResult, Syntax, unit_test};
-use report::printable;
+use report::{printable, shell_word};
 use std::io::ErrorKind;
 
 pub(super) fn write_starter(
@@ -27,7 +27,7 @@ pub(super) fn write_starter(
     let path = path.unwrap_or(&default_path);
     require_extension(path, syntax)?;
     create(path, &(header + starter), context)?;
-    let message = context.message("wrote_starter", &[("path", &shell_word(path))]);
+    let message = context.message("wrote_starter", &[("path", &shell_word(&printable(path)))]);
     context.print(|out| writeln!(out, "{message}"))
 }
 
@@ -56,7 +56,8 @@ impl<'a> TestFile<'a> {
         if let Some(test) = unit_test(report, self.syntax, &self.source, context.options.language) {
             create(self.path, &test, context)?;
             let runner = if self.syntax == Syntax::Python { "python3" } else { "node --test" };
-            context.notify("wrote_test", &[("path", &shell_word(self.path)), ("runner", &runner)]);
+            context
+                .notify("wrote_test", &[("path", &shell_word(&printable(self.path))), ("runner", &runner)]);
         } else {
             context.notify("no_test", &[]);
         }
@@ -91,14 +92,5 @@ fn relative(directory: &str, file: &str) -> String {
     match from.iter().zip(&to).take_while(|(a, b)| a == b).count() {
         0 => file.to_owned(),
         shared => "../".repeat(from.len() - shared) + &to[shared..].join("/"),
-    }
-}
-
-/// A path that is safe to paste into a POSIX shell.
-fn shell_word(path: &str) -> String {
-    if path.chars().all(|it| it.is_alphanumeric() || "./_-".contains(it)) {
-        path.to_owned()
-    } else {
-        format!("'{}'", printable(path).replace('\'', r"'\''"))
     }
 }

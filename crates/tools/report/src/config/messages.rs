@@ -145,9 +145,7 @@ pub(super) fn answer_flag(question: &OpenQuestion, options: Options) -> Option<S
         AnswerKind::Number => "NUMBER",
     };
     let id = options.display(question.answer_id.as_ref()?);
-    let quote =
-        if id.chars().all(|it| it.is_ascii_alphanumeric() || "_:.-/".contains(it)) { "" } else { "'" };
-    Some(format!("--answer {quote}{}={value}{quote}", id.replace('\'', r"'\''")))
+    Some(format!("--answer {}={value}", crate::shell_word(&id)))
 }
 
 /// The first `limit` names, and how many more there are.

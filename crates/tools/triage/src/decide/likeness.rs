@@ -6,7 +6,6 @@ use crate::Message;
 use crate::decide::grouping::short_hash;
 use crate::decide::labels::{Labels, sorted_words};
 use crate::decide::suggestion::KEYS;
-use crate::read::body::hexadecimal;
 use crate::read::envelope::{self, Trace};
 use crate::read::inside::NormalizedKey;
 use crate::read::json::Object;
@@ -80,18 +79,18 @@ impl Likeness {
 
     /// The SHA-256 of the content with its trace context, in hexadecimal. Ledger entries and names of every age have this one.
     pub fn sha256(&self) -> String {
-        hexadecimal(&Sha256::digest(&self.content))
+        base16ct::lower::encode_string(&Sha256::digest(&self.content))
     }
 
     /// The SHA-256 of the content without its trace context; `None` if it has none.
     pub fn untraced_sha256(&self) -> Option<String> {
-        Some(hexadecimal(&Sha256::digest(self.untraced.as_ref()?)))
+        Some(base16ct::lower::encode_string(&Sha256::digest(self.untraced.as_ref()?)))
     }
 
     /// The name by which the term `not-copies` lists the messages with this content, labels and source queue.
     pub fn name(&self, message: &Message) -> String {
         let name = serde_json::json!([self.sha256(), self.labels, message.queue_name()]);
-        hexadecimal(&Sha256::digest(name.to_string())[..8])
+        base16ct::lower::encode_string(&Sha256::digest(name.to_string())[..8])
     }
 }
 

@@ -155,8 +155,10 @@ pub(crate) fn part(record: &Message, part: Part) -> Option<&str> {
 
 /// Quotes a value as one POSIX shell word; `None` if it contains a control character.
 pub(crate) fn quoted(value: &str) -> Option<String> {
-    let is_plain = !value.chars().any(char::is_control);
-    is_plain.then(|| format!("'{}'", value.replace('\'', r"'\''")))
+    if value.chars().any(char::is_control) {
+        return None;
+    }
+    shlex::try_quote(value).ok().map(String::from)
 }
 
 /// Quotes a value as a single-quoted Ruby or JavaScript string; `None` if it contains a control character or line separator.

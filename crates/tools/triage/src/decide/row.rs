@@ -6,7 +6,6 @@ use crate::decide::intern::Interner;
 use crate::decide::possible_copy::Assumed;
 use crate::decide::question::GateState;
 use crate::decide::siblings::BatchContext;
-use crate::read::body::hexadecimal;
 use crate::{Cause, Effect, Inquiry, Place, Question, Reason, System};
 use lifecycle::{Gate, REDRIVE_GATES};
 use std::sync::Arc;
@@ -78,7 +77,10 @@ impl Row {
 
     /// The SHA-256 of the body in hexadecimal, if the export preserves its exact bytes.
     pub fn sha256(&self) -> Option<String> {
-        self.fingerprint.body.filter(|_| self.profile.has_exact_body).map(|digest| hexadecimal(&digest))
+        self.fingerprint
+            .body
+            .filter(|_| self.profile.has_exact_body)
+            .map(|digest| base16ct::lower::encode_string(&digest))
     }
 
     /// The number of earlier redrives, if known.

@@ -19,7 +19,6 @@
 
 use crate::decide::labels::Labels;
 use crate::evidence::ledger::Entry;
-use crate::read::body::hexadecimal;
 use crate::read::time::read_time;
 use serde::Deserialize;
 use serde_json::Value;
@@ -246,7 +245,7 @@ fn derive_redrive_id(dlq: &str, fingerprint: &str, redrive: u32) -> String {
             _ => hasher.update(format!("\\u{unit:04x}")),
         }
     }
-    hexadecimal(&hasher.finalize())
+    base16ct::lower::encode_string(&hasher.finalize())
 }
 
 /// Why the ledger cannot be used.

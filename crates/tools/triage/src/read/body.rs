@@ -227,7 +227,7 @@ impl Body {
     pub(crate) fn with_line_ends(&self, ends: &str) -> Option<String> {
         let text = self.text().filter(|text| text.contains('\n'))?;
         let plain = text.replace("\r\n", "\n");
-        Some(hexadecimal(&Sha256::digest(plain.replace('\n', ends))))
+        Some(base16ct::lower::encode_string(&Sha256::digest(plain.replace('\n', ends))))
     }
 
     /// Decodes the body as base64; `None` if it is not valid base64.
@@ -269,7 +269,7 @@ impl Body {
     }
 
     fn hash(&self) -> String {
-        hexadecimal(&Sha256::digest(&self.bytes))
+        base16ct::lower::encode_string(&Sha256::digest(&self.bytes))
     }
 }
 
@@ -296,7 +296,10 @@ impl Digest {
         let is_digest = value.len() == 32 && value.bytes().all(|byte| byte.is_ascii_hexdigit());
         let verdict = match body.filter(|body| is_digest && body.loss.is_none()) {
             None => DigestVerdict::NotComputed,
-            Some(body) if hexadecimal(&md5::Md5::digest(&body.bytes)).eq_ignore_ascii_case(&value) => {
+            Some(body)
+                if base16ct::lower::encode_string(&md5::Md5::digest(&body.bytes))
+                    .eq_ignore_ascii_case(&value) =>
+            {
                 DigestVerdict::Matches
             }
             Some(_) => DigestVerdict::DoesNotMatch,
@@ -323,10 +326,4 @@ pub(crate) fn any_base64(text: &str) -> Option<Vec<u8>> {
 
 pub(crate) fn standard_base64(text: &str) -> Option<Vec<u8>> {
     Base64::decode_vec(text).ok()
-}
-
-pub(crate) fn hexadecimal(bytes: &[u8]) -> String {
-    let digit = |nibble: u8| b"0123456789abcdef"[usize::from(nibble)];
-    let pairs: Vec<[u8; 2]> = bytes.iter().map(|byte| [digit(byte >> 4), digit(byte & 15)]).collect();
-    String::from_utf8(pairs.into_flattened()).expect("the digits are ASCII")
 }

@@ -3,6 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "the tests read their tables from files")]
 
 use crate::reading::{command_if_passed, read};
+use regex_lite::{Regex, escape};
 use serde::{Deserialize, Serialize};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
@@ -73,6 +74,28 @@ fn runs() -> Vec<Run> {
     table("letters.json").into_iter().map(run).collect()
 }
 
+/// Whether a command is the recorded one. Only a word that was recorded in single quotes may differ, by `shlex`'s quoting.
+fn is_same_command(recorded: &str, printed: &str) -> bool {
+    let single_quoted = Regex::new(r"'[^']*'(\\''[^']*')*").unwrap();
+    let mut pattern = String::new();
+    let mut end = 0;
+    for word in single_quoted.find_iter(recorded) {
+        let value = shlex::split(word.as_str()).unwrap().concat();
+        let spellings = [word.as_str(), &shlex::try_quote(&value).unwrap()].map(escape).join("|");
+        write!(pattern, "{}({spellings})", escape(&recorded[end..word.start()])).unwrap();
+        end = word.end();
+    }
+    Regex::new(&format!("^{pattern}{}$", escape(&recorded[end..]))).unwrap().is_match(printed)
+}
+
+#[test]
+fn a_recording_does_not_stand_for_a_command_that_a_shell_reads_differently() {
+    assert!(is_same_command("send 'a' '$b'", "send a '$b'"));
+    for other in ["send a $b", "send a \"$b\"", "send b '$b'", "send a '$b' c"] {
+        assert!(!is_same_command("send 'a' '$b'", other), "{other}");
+    }
+}
+
 #[test]
 fn every_command_delivered_the_body_and_its_metadata() {
     let arrivals: Vec<Arrival> = table("arrivals.json");
@@ -83,7 +106,7 @@ fn every_command_delivered_the_body_and_its_metadata() {
             continue;
         };
         assert!(!arrival.programs.is_empty() && !arrival.queue.is_empty(), "{}", run.name);
-        if arrival.command != run.command {
+        if !is_same_command(&arrival.command, &run.command) {
             writeln!(wrong, "{}: another command was run\n{}\n{}", run.name, arrival.command, run.command)
                 .unwrap();
         }

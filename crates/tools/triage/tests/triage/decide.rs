@@ -340,11 +340,7 @@ fn a_command_is_shown_only_when_every_gate_passes() {
     let (policy, paste) = (policy("body.operation_id"), sqs("m-1", BODY));
     let passes = decided(&paste, &policy, &with_body(favorable(), BODY), "");
     let resend = resent(&paste, &passes[0]).unwrap();
-    assert!(
-        resend.command.starts_with("jq -Rs '{MessageBody: .}' 'dlq-lab-body-1.bin'"),
-        "{}",
-        resend.command
-    );
+    assert!(resend.command.starts_with("jq -Rs '{MessageBody: .}' dlq-lab-body-1.bin"), "{}", resend.command);
     assert!(resend.deletion.is_some_and(|deletion| deletion.contains("delete-message")));
     assert!(resend.caveats.contains(&triage::Caveat::NewBrokerId));
     let holds = decided(&paste, &policy, &Statement::default(), "");
@@ -367,14 +363,12 @@ fn exported_values_cannot_escape_their_quotes_in_a_command() {
     let command = |paste: &str| resent(paste, passes).map(|resend| resend.command);
     assert_eq!(
         command(&kafka("orders", "k-1")).as_deref(),
-        Some(
-            "kcat -P -b \"$BROKERS\" -t 'orders' -X partitioner=murmur2_random -k 'k-1' 'dlq-lab-body-1.bin'"
-        )
+        Some("kcat -P -b \"$BROKERS\" -t orders -X partitioner=murmur2_random -k k-1 dlq-lab-body-1.bin")
     );
     assert_eq!(
         command(&kafka("a'; rm -rf ~ #", "$(id)")).as_deref(),
         Some(
-            r#"kcat -P -b "$BROKERS" -t 'a'\''; rm -rf ~ #' -X partitioner=murmur2_random -k '$(id)' 'dlq-lab-body-1.bin'"#
+            r#"kcat -P -b "$BROKERS" -t "a'; rm -rf ~ #" -X partitioner=murmur2_random -k '$(id)' dlq-lab-body-1.bin"#
         )
     );
     // A body that the tool decoded no longer has the bytes that were sent.
@@ -391,7 +385,7 @@ fn exported_values_cannot_escape_their_quotes_in_a_command() {
         ("customer-88", r#""MessageGroupId":"customer-88""#),
         ("file:///etc/hostname", r#""MessageGroupId":"file:///etc/hostname""#),
         ("-a1", r#""MessageGroupId":"-a1""#),
-        (r#"a"'\(b)"#, r#""MessageGroupId":"a\"'\''\\(b)""#),
+        (r#"a"'\(b)"#, r#"\"MessageGroupId\":\"a\\\"'\\\\(b)\""#),
     ] {
         assert!(grouped(group).is_some_and(|command| command.contains(sent)), "{group}");
     }

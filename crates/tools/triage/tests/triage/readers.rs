@@ -132,7 +132,7 @@ fn a_later_solid_queue_timestamp_makes_no_job_younger() {
 fn symfony_counts_retries_and_names_the_transport() {
     let message = changed("regressions/symfony-retry-count", "queue_name", json!("failed_mail"));
     assert_eq!((message.attempts[0].value, message.redrives.evidence.len()), (3, 0));
-    assert!(command(&message).unwrap().ends_with("retry 43 --force --transport='failed_mail'"));
+    assert!(command(&message).unwrap().ends_with("retry 43 --force --transport=failed_mail"));
     let retried = text("regressions/symfony-retry-count.json").replace(":2,", ":0,");
     assert_eq!(messages(&retried)[0].redrives.evidence.len(), 1);
 }
@@ -144,7 +144,7 @@ fn rq_has_a_command_once_the_id_is_known() {
     assert!(warns(&hash, WarningCode::JobIdMissing));
     assert_eq!(command(&hash), Err(NoCommand::NameMissing));
     let job = changed("samples/rq-1-failed", "key", json!("rq:job:--all"));
-    assert!(command(&job).unwrap().contains("--queue='billing' -- '--all'"));
+    assert!(command(&job).unwrap().contains("--queue=billing -- --all"));
 }
 
 #[test]

@@ -57,7 +57,7 @@ impl Case<'_> {
         let value = Some(seconds * 1000);
         if let Some(url) = &queue.url {
             let [_, name] = names;
-            let url = quoted(url);
+            let url = shlex::try_quote(url).ok()?;
             let command =
                 format!("aws sqs set-queue-attributes --queue-url {url} --attributes {name}={seconds}");
             return Some(Patch::command(remedy, command, value));
@@ -78,8 +78,9 @@ impl Case<'_> {
         }
         if let Some(url) = &queue.url {
             let policy = format!(r#"{{\"deadLetterTargetArn\":\"{dlq}\",\"maxReceiveCount\":\"{tries}\"}}"#);
-            let attributes = quoted(&format!(r#"{{"RedrivePolicy":"{policy}"}}"#));
-            let url = quoted(url);
+            let attributes = format!(r#"{{"RedrivePolicy":"{policy}"}}"#);
+            let attributes = shlex::try_quote(&attributes).ok()?;
+            let url = shlex::try_quote(url).ok()?;
             let command = format!("aws sqs set-queue-attributes --queue-url {url} --attributes {attributes}");
             return Some(Patch::command(remedy, command, None));
         }
@@ -223,15 +224,5 @@ impl Case<'_> {
             None => self.add_template_dlq(remedy, queue, existing),
         };
         Some(patch?.risks(if existing.is_some() { risk::EXISTING_DLQ } else { risk::CREATES_DLQ }))
-    }
-}
-
-/// Quotes a shell argument if it has special characters, so that the shell does not interpret them.
-fn quoted(word: &str) -> String {
-    let is_plain = |it: char| it.is_ascii_alphanumeric() || "-_./:".contains(it);
-    if !word.is_empty() && word.chars().all(is_plain) {
-        word.to_owned()
-    } else {
-        format!("'{}'", word.replace('\'', r"'\''"))
     }
 }

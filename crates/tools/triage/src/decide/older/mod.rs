@@ -14,7 +14,7 @@ use crate::decide::identity::{changes_on_redrive, compared_id, is_per_publish};
 use crate::decide::sends::Sends;
 use crate::decide::subject::{Purpose, Subject};
 use crate::evidence::ledger_events::Attempt;
-use crate::read::body::{Body, hexadecimal};
+use crate::read::body::Body;
 use crate::read::call_outcome::comparable;
 use crate::read::families::lambda;
 use crate::read::json::Object;
@@ -89,7 +89,8 @@ fn is_searched_for_copies(subject: &Subject<'_>, sends: &Sends<'_, '_>) -> bool 
 /// The first send with the message's exact payload, or else with the bytes of its body.
 fn first_with_exact_payload<'l>(message: &Message, sends: &Sends<'l, '_>) -> Option<&'l Attempt> {
     let first_with = |sha256: String| sends.first_that_agrees(sends.ledger.with_payload(&sha256));
-    let by_payload = payload_digest(message).map(|it| hexadecimal(&it)).and_then(first_with);
+    let by_payload =
+        payload_digest(message).map(|it| base16ct::lower::encode_string(&it)).and_then(first_with);
     by_payload.or_else(|| message.body().and_then(Body::digest).and_then(first_with))
 }
 
@@ -171,7 +172,7 @@ impl Message {
     /// The SHA-256 of the payload in hexadecimal, if it is compared or in an envelope, and is not that of the bytes to send.
     pub fn payload_sha256(&self, verdict: &Verdict) -> Option<String> {
         let digest = verdict.exact_payload.for_plan.or_else(|| digest_in_envelope(self))?;
-        let sha256 = Some(hexadecimal(&digest));
+        let sha256 = Some(base16ct::lower::encode_string(&digest));
         if self.to_send()?.digest() == sha256 { None } else { sha256 }
     }
 }

@@ -194,10 +194,11 @@ fn value<'t>(line: &'t str, name: &str) -> Option<&'t str> {
 
 /// Decodes hex digits into `bytes`, ignoring spaces. Returns false on any other character or an odd number of digits.
 fn add_hexadecimal(text: &str, bytes: &mut Vec<u8>) -> bool {
-    let mut digits = text.chars().filter(|it| *it != ' ').map(|it| it.to_digit(16));
-    while let Some(high) = digits.next() {
-        let (Some(high), Some(Some(low))) = (high, digits.next()) else { return false };
-        bytes.extend(u8::try_from(high * 16 + low));
+    // Pair by pair, so that a damaged line keeps the bytes before the damage.
+    for pair in text.replace(' ', "").as_bytes().chunks(2) {
+        let mut byte = [0];
+        let Ok(decoded) = base16ct::mixed::decode(pair, &mut byte) else { return false };
+        bytes.extend(decoded);
     }
     true
 }
