@@ -33,7 +33,7 @@ pub(crate) fn load(name: &str) -> Vec<Sample> {
     names.iter().flat_map(|name| load(name)).collect()
 }
 
-/// The other files of a sample that is part of a project in `settings/cases/`.
+/// The other files of a sample that is part of a project in `config/cases/`.
 pub(crate) fn project(sample: &Sample) -> Vec<Sample> {
     let case = sample.name.strip_prefix("config/cases/").and_then(|it| it.split_once('/'));
     let mut files = case.map_or_else(Vec::new, |(name, _)| load(&format!("config/cases/{name}")));

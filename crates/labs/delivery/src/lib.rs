@@ -52,7 +52,7 @@ pub use ledger::{Account, Ledger, Verdict};
 pub use link_codec::{Link, Session, step_letters};
 pub use matrix::{Cell, FaultModel, Run, Within, cells, runs, runs_within};
 pub use overlap::{OverlapView, StepResult, TracedStep, WorkerStatus, WorkerView, overlap, overlap_runs};
-pub use run::{Column, Columns, Ending, Item, Kept, MessageView, Outcome, Place, RunView, Scene, run_view};
+pub use run::{BrokerMessage, Column, Columns, Ending, Item, Kept, Outcome, Place, RunView, Scene, run_view};
 pub use strategy::{Bracket, Effect, Key, Message, Retention, Step, Strategy, matrix_strategies, strategies};
 pub use trace::{TraceEntry, TraceResult, TransactionState};
 pub use view::{

@@ -37,7 +37,7 @@ pub enum Place {
 /// A message, as the broker sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct MessageView {
+pub struct BrokerMessage {
     /// The message's status.
     pub place: Place,
     /// Whether this is a poison message, which fails on every attempt.
@@ -125,7 +125,7 @@ pub struct Scene {
     pub answer: Option<Answer>,
     /// The messages at the broker.
     #[serde(rename = "letters")]
-    pub messages: Vec<MessageView>,
+    pub messages: Vec<BrokerMessage>,
     /// The number of deliveries so far.
     pub sent: u32,
     /// The message in the consumer's memory, counted from 1; 0 is none.
@@ -257,7 +257,7 @@ impl Delivery {
         Scene {
             answer: None,
             messages: messages
-                .map(|(at, it)| MessageView { place: place(at), is_poison: it.is_poison })
+                .map(|(at, it)| BrokerMessage { place: place(at), is_poison: it.is_poison })
                 .collect(),
             sent: 0,
             hand: state.volatile.hand,

@@ -40,7 +40,7 @@ pub(crate) struct DeadLetter {
 /// The dead-letter queue.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DeadLetters {
-    dead_letters: VecDeque<DeadLetter>,
+    messages: VecDeque<DeadLetter>,
     /// When each unreviewed message moved to the DLQ, oldest first.
     unseen: VecDeque<u64>,
     pub(crate) is_review_scheduled: bool,
@@ -56,12 +56,12 @@ pub(crate) struct DeadLetters {
 
 impl DeadLetters {
     pub(crate) fn len(&self) -> u64 {
-        self.dead_letters.len() as u64
+        self.messages.len() as u64
     }
 
     /// The dead letters, newest first.
     pub(crate) fn newest(&self) -> impl Iterator<Item = &DeadLetter> {
-        self.dead_letters.iter().rev()
+        self.messages.iter().rev()
     }
 
     pub(crate) fn unseen(&self) -> u64 {
@@ -130,7 +130,7 @@ impl Simulation {
             let dead_letter = self.message(State::Dead);
             self.order.closed(dead_letter.key, dead_letter.sequence_in_key);
             let slot = self.messages.add(dead_letter);
-            self.dead.dead_letters.push_back(DeadLetter { slot, died: 0 });
+            self.dead.messages.push_back(DeadLetter { slot, died: 0 });
         }
     }
 
@@ -145,7 +145,7 @@ impl Simulation {
             self.figures.totals.died_again += 1;
             self.dead.settled(&self.messages[slot], self.now, &mut self.figures.totals);
         }
-        self.dead.dead_letters.push_back(DeadLetter { slot, died: self.now });
+        self.dead.messages.push_back(DeadLetter { slot, died: self.now });
         self.dead.unseen.push_back(self.now);
         self.alert();
     }
@@ -247,7 +247,7 @@ impl Simulation {
 
     fn send(&mut self, count: u64) {
         for _ in 0..count {
-            let Some(dead_letter) = self.dead.dead_letters.pop_front() else { return };
+            let Some(dead_letter) = self.dead.messages.pop_front() else { return };
             let slot = dead_letter.slot;
             if let Some(redrive) = &mut self.dead.redrive {
                 redrive.left = redrive.left.saturating_sub(1);
@@ -255,7 +255,7 @@ impl Simulation {
             if let Some(gate) = self.gate(slot).filter(|_| self.world.has_gates) {
                 self.figures.totals.held += 1;
                 self.dead.held[REDRIVE_GATES.iter().position(|it| *it == gate).unwrap_or_default()] += 1;
-                self.dead.dead_letters.push_back(dead_letter);
+                self.dead.messages.push_back(dead_letter);
                 continue;
             }
             self.figures.totals.redriven += 1;

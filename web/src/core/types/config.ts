@@ -1,4 +1,4 @@
-// What the core sends of `settings`. `cargo xtask types` writes this file from the Rust types.
+// What the core sends of `config`. `cargo xtask types` writes this file from the Rust types.
 
 /** A setting that an answer can override, to see the effect of another value. */
 export type Adjustable = {

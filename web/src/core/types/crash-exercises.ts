@@ -1,4 +1,4 @@
-// What the core sends of `crash-levels`. `cargo xtask types` writes this file from the Rust types.
+// What the core sends of `crash-exercises`. `cargo xtask types` writes this file from the Rust types.
 import type { Run, Verdict, Within } from './delivery.ts';
 import type { Distractor, Submission } from './exercises.ts';
 import type { Outside } from './outside.ts';

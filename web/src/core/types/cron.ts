@@ -1,4 +1,4 @@
-// What the core sends of `crontab`. `cargo xtask types` writes this file from the Rust types.
+// What the core sends of `cron`. `cargo xtask types` writes this file from the Rust types.
 
 /** How one cron implementation treats the unmodified file. The `crontab` command installs it only if the extent is `all`. */
 export type Acceptance = {
@@ -90,7 +90,7 @@ export type CronFile = {
   /** For each cron implementation, how much of the crontab it runs. */
   crons: Array<Acceptance>;
   /** The changes that make cron accept the file. */
-  fixes: Array<Mend>;
+  fixes: Array<Fix>;
 };
 
 /** One schedule and what it starts. */
@@ -225,6 +225,17 @@ export type Failure = { code: string; file: string | null; line: number | null; 
 /** The translated text for one input file. */
 export type FileMessages = { system: string; diagnostics: Array<string>; fixes: Array<string> };
 
+/** An automatic fix, and the lines that it changed. */
+export type Fix = {
+  /** The kind of fix. */
+  code: FixCode;
+  /** The line numbers, from 1, in ascending order. */
+  lines: Array<number>;
+};
+
+/** A kind of automatic fix that makes cron accept the file. */
+export type FixCode = 'encoding' | 'line_ends' | 'newline' | 'empty_value' | 'look_alike' | 'dash' | 'remark';
+
 /** A drag preview: the job at its new time, and the resulting load. */
 export type Held = {
   /** The actual shift in minutes: the closest possible to the requested one. */
@@ -267,17 +278,6 @@ export type Meeting = {
   /** The number of concurrent runs of the job. */
   runs: number;
 };
-
-/** An automatic fix, and the lines that it changed. */
-export type Mend = {
-  /** The kind of fix. */
-  code: FixCode;
-  /** The line numbers, from 1, in ascending order. */
-  lines: Array<number>;
-};
-
-/** A kind of automatic fix that makes cron accept the file. */
-export type FixCode = 'encoding' | 'line_ends' | 'newline' | 'empty_value' | 'look_alike' | 'dash' | 'remark';
 
 /** A change to one job's schedule. */
 export type Move = {
@@ -391,7 +391,7 @@ export type Spread = {
   /** The total number of pairs whose order changed. */
   swaps: number;
   /** The automatic fixes that were also applied, so that cron accepts the file. */
-  mends: Array<Mend>;
+  mends: Array<Fix>;
 };
 
 /** How often a job starts in a week. */

@@ -56,6 +56,14 @@ export type Answer =
 /** The scope of a transaction. */
 export type Bracket = 'database' | 'broker';
 
+/** A message, as the broker sees it. */
+export type BrokerMessage = {
+  /** The message's status. */
+  place: Place;
+  /** Whether this is a poison message, which fails on every attempt. */
+  is_poison: boolean;
+};
+
 /** A matrix cell: the possible verdicts of one strategy under one fault model. */
 export type Cell = {
   /** The fault model. */
@@ -180,14 +188,6 @@ export type Ledger = {
   balance: number;
   /** The outcome so far. */
   verdict: Verdict;
-};
-
-/** A message, as the broker sees it. */
-export type Letter = {
-  /** The message's status. */
-  place: Place;
-  /** Whether this is a poison message, which fails on every attempt. */
-  is_poison: boolean;
 };
 
 /** A message and its failure count. */
@@ -333,7 +333,7 @@ export type Scene = {
   /** The result of the action that led here; null at the start. */
   answer: Answer | null;
   /** The messages at the broker. */
-  letters: Array<Letter>;
+  letters: Array<BrokerMessage>;
   /** The number of deliveries so far. */
   sent: number;
   /** The message in the consumer's memory, counted from 1; 0 is none. */

@@ -1,4 +1,4 @@
-// What the core sends of `levels`. `cargo xtask types` writes this file from the Rust types.
+// What the core sends of `exercises`. `cargo xtask types` writes this file from the Rust types.
 import type { Invariant } from './check.ts';
 import type { Answer, Gate, Variant } from './lifecycle.ts';
 

@@ -1,6 +1,6 @@
-// What the core sends of `flow-levels`. `cargo xtask types` writes this file from the Rust types.
-import type { InterventionName, Parameter, Scene } from './flow.ts';
+// What the core sends of `flow-exercises`. `cargo xtask types` writes this file from the Rust types.
 import type { Distractor, Submission } from './exercises.ts';
+import type { InterventionName, Parameter, Scene } from './flow.ts';
 import type { Outside } from './outside.ts';
 
 /** A metric of a simulation run. Times are in milliseconds. */

@@ -88,6 +88,20 @@ export type CrossingView = {
   done: number;
 };
 
+/** A dead letter, with its failure metadata. */
+export type DeadLetterView = {
+  /** The message's number. Initial dead letters are numbered separately. */
+  number: number;
+  /** All attempts so far, across redrives. */
+  attempts: number;
+  /** Why the last attempt failed. */
+  cause: Cause;
+  /** The partition and offset. Absent in a queue, or if the log does not hold the message. */
+  place: [number, number] | null;
+  /** When the message moved to the DLQ, in microseconds from the start. */
+  died: number;
+};
+
 /** A run's metrics, without its time series. */
 export type FiguresView = {
   /** Microseconds from the start. */
@@ -208,20 +222,6 @@ export type KindCounts = {
   ledger: number;
   /** Poison messages, whatever their kind. */
   poison: number;
-};
-
-/** A dead letter, with its failure metadata. */
-export type LetterView = {
-  /** The message's number. Initial dead letters are numbered separately. */
-  number: number;
-  /** All attempts so far, across redrives. */
-  attempts: number;
-  /** Why the last attempt failed. */
-  cause: Cause;
-  /** The partition and offset. Absent in a queue, or if the log does not hold the message. */
-  place: [number, number] | null;
-  /** When the message moved to the DLQ, in microseconds from the start. */
-  died: number;
 };
 
 /**
@@ -378,7 +378,7 @@ export type PictureView = {
   /** The estimated time at which the backlog is drained, in microseconds from the start. Absent if it never drains. */
   drains: number | null;
   /** The latest dead letters, newest first. */
-  letters: Array<LetterView>;
+  letters: Array<DeadLetterView>;
   /** The first keys that repartitioning has moved, as (key, from, to). */
   moved: Array<[number, number, number]>;
 };

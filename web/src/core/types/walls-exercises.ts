@@ -1,4 +1,4 @@
-// What the core sends of `walls-levels`. `cargo xtask types` writes this file from the Rust types.
+// What the core sends of `walls-exercises`. `cargo xtask types` writes this file from the Rust types.
 import type { Distractor, Submission } from './exercises.ts';
 import type { Checkpoint } from './lifecycle.ts';
 import type { Outside } from './outside.ts';
