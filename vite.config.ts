@@ -80,7 +80,7 @@ function site(): UserConfig {
     appType: 'mpa',
     plugins: [plugin, core(root, false), tokenSheet, labFolders, registries, labOutline(), translations, rules, sandboxRunner(root), styles, imports, quickPreview, missingFiles(path('web')), offline(path('web')), ...besideSite(root)],
     build: {
-      outDir: path('dist'),
+      outDir: path('dist/site'),
       rollupOptions: {
         input,
         // What nearly every lab has, as one file: several small ones cost more than they hold.

@@ -12,6 +12,7 @@ export { expect };
 
 /** The build under test. */
 export const dist = process.env['DLQ_LAB_DIST'] ?? fileURLToPath(new URL('../../dist', import.meta.url));
+export const siteFolder = `${dist}/site`;
 
 /** A page, frame or element that a lab stands in. */
 export type Place = Page | FrameLocator | Locator;
@@ -25,7 +26,7 @@ export interface Answer {
 /** A file of the build, as any host sends it; another origin may read it. */
 export const built = (file: string): Answer => ({
   type: file.endsWith('.js') ? 'text/javascript' : 'text/html; charset=utf-8',
-  body: readFileSync(`${dist}/${file}`),
+  body: readFileSync(`${siteFolder}/${file}`),
   headers: { 'access-control-allow-origin': '*' },
 });
 

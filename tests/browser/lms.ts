@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { FrameLocator, Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { type PackagedSet, packageFile } from '../../web/src/site/scorm/sets.ts';
-import { type Answer, dist, type Elsewhere, expect, page as htmlPage } from './elsewhere.ts';
+import { type Answer, type Elsewhere, expect, page as htmlPage, siteFolder } from './elsewhere.ts';
 
 export const versions = [
   {
@@ -55,7 +55,7 @@ export async function recordIn(page: Page): Promise<{ suspend_data: string }> {
 
 /** The unpacked package in `/sco/`, and the runtime. */
 export function courseFiles({ version, script }: Scorm, set?: PackagedSet): Record<string, Answer> {
-  const files = Object.entries(unzipSync(readFileSync(`${dist}/${packageFile(version, set)}`))).map(([name, body]) => [
+  const files = Object.entries(unzipSync(readFileSync(`${siteFolder}/${packageFile(version, set)}`))).map(([name, body]) => [
     `/sco/${name}`,
     { type: name.endsWith('.js') ? 'text/javascript' : 'text/html', body: Buffer.from(body) },
   ]);

@@ -135,25 +135,21 @@ export function formsTold(folder: string): Plugin {
   };
 }
 
-/** Copies what a host serves into `site/`. Site generators compile any Markdown in their public folder, so it has none. */
-function writeSiteFolder(dist: string): void {
-  const served = readdirSync(dist).filter((name) => !['site', 'package'].includes(name) && !name.endsWith('.md'));
-  for (const name of served) cpSync(`${dist}/${name}`, `${dist}/site/${name}`, { recursive: true });
-}
-
 /** For the site: it knows the forms, and they are put beside it. */
 export function besideSite(root: string): Plugin[] {
   const place: Plugin = {
     name: 'beside-site',
     async closeBundle() {
-      writePython(root, `${root}/dist/python`);
-      cpSync(`${root}/web/preview.png`, `${root}/dist/preview.png`);
+      const folder = `${root}/dist/site`;
+      writePython(root, `${folder}/python`);
+      cpSync(`${root}/web/preview.png`, `${folder}/preview.png`);
       if (existsSync(built)) {
-        cpSync(built, `${root}/dist`, { recursive: true });
-        writeScorm(root, `${root}/dist`);
+        for (const name of readdirSync(built).filter((it) => it !== 'package')) cpSync(`${built}/${name}`, `${folder}/${name}`, { recursive: true });
+        cpSync(`${built}/dlq-lab-course.html`, `${root}/dist/dlq-lab-course.html`);
+        writeScorm(root, folder);
       }
-      await writeSizes(`${root}/dist`);
-      writeSiteFolder(`${root}/dist`);
+      // Site generators compile any Markdown in their public folder, so the table is outside the site.
+      await writeSizes(folder, `${root}/dist/sizes.md`);
     },
   };
   return [formsTold('../'), place];

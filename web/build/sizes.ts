@@ -7,10 +7,10 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 
 const [byGzip, byBrotli] = [promisify(gzip), promisify(brotliCompress)];
 
-/** Writes `sizes.md` beside the files of a folder: as they lie, by gzip, and by brotli. Node compresses on every core. */
-export async function writeSizes(folder: string): Promise<void> {
+/** Writes a table of the sizes of a folder's files: as they lie, by gzip, and by brotli. Node compresses on every core. */
+export async function writeSizes(folder: string, table: string): Promise<void> {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name !== 'sizes.md')
+    .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => `${parentPath}/${name}`)
     .sort();
   const row = async (file: string): Promise<string> => {
@@ -18,11 +18,11 @@ export async function writeSizes(folder: string): Promise<void> {
     const name = relative(folder, file).replaceAll('\\', '/');
     // Compressing these archives again would take seconds and save nothing.
     if (name.startsWith('dlq-lab-scorm-')) return `| ${name} |${` ${bytes.length.toLocaleString('en')} |`.repeat(3)}`;
-    const quality = /^(dlq-lab|embed|labs|package|python)/.test(name) ? 5 : 11;
+    const quality = /^(dlq-lab|embed|labs|python)/.test(name) ? 5 : 11;
     const compressed = await Promise.all([byGzip(bytes, { level: 9 }), byBrotli(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } })]);
     const sizes = [bytes, ...compressed].map(({ length }) => length.toLocaleString('en'));
     return `| ${name} | ${sizes.join(' | ')} |`;
   };
   const rows = await Promise.all(files.map(row));
-  writeFileSync(`${folder}/sizes.md`, ['# Sizes in bytes', '', 'Brotli has quality 11 for the site, and 5 for the large embeddable files, the package and the Python runtime. The SCORM packages are not compressed again.', '', '| file | raw | gzip | brotli |', '|---|--:|--:|--:|', ...rows, ''].join('\n'));
+  writeFileSync(table, ['# Sizes in bytes', '', 'Brotli has quality 11 for the site, and 5 for the large embeddable files and the Python runtime. The SCORM packages are not compressed again.', '', '| file | raw | gzip | brotli |', '|---|--:|--:|--:|', ...rows, ''].join('\n'));
 }

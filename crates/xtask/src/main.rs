@@ -46,7 +46,7 @@ usage: cargo xtask COMMAND
   check                 the stages lint and types
   check --python        only Ruff and mypy
   types                 write the page's types from the Rust types
-  build                 the static site, into dist/
+  build                 the static site and the course file, and then the npm package, into dist/
   build --embed         only dlq-lab.js, its loader and embed.html, with five labs, into dist-embed/
   build MODULE          one module of the core alone, for who works on its lab
   package               the npm package alone, into dist/package/

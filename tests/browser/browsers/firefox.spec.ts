@@ -4,7 +4,7 @@ import { words as cases } from '../../../web/src/labs/lifecycle/cases/words.en.t
 import { test } from '@playwright/test';
 import type { ElementHandle, Page } from 'puppeteer-core';
 import { en } from '../../../web/src/ui/text/en.ts';
-import { dist } from '../elsewhere.ts';
+import { siteFolder } from '../elsewhere.ts';
 import { type Firefox, launchFirefox, withoutFirefox } from '../firefox.ts';
 import { expect } from '../lab.ts';
 import { loseContext } from '../lost-context.ts';
@@ -99,7 +99,7 @@ test('a link is opened, facts are turned, and the message goes the whole way; an
 });
 
 test('the one file, opened from a disk, runs a check', async () => {
-  const { page, said } = await open(`${pathToFileURL(`${dist}/dlq-lab.html`).href}?lang=en&lab=check#1.lifecycle.c`);
+  const { page, said } = await open(`${pathToFileURL(`${siteFolder}/dlq-lab.html`).href}?lang=en&lab=check#1.lifecycle.c`);
   await sees(page, checkTexts.en.result, checkTexts.en.holds('3,360'));
   expect(said).toEqual([]);
   await page.close();

@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { test } from '@playwright/test';
 import { en } from '../../../web/src/ui/text/en.ts';
-import { dist } from '../elsewhere.ts';
+import { siteFolder } from '../elsewhere.ts';
 import { expect } from '../lab.ts';
 import { launchWebKit, type WebKit, withoutWebKit } from '../webkit.ts';
 import { checkTexts, labWords, wallsTexts } from '../words.ts';
@@ -53,7 +53,7 @@ test('a link is opened, and the message goes the whole way', async () => {
 
 test('a check runs to its end, on the site and in the one file from a disk', async () => {
   const { result, holds } = checkTexts.en;
-  for (const page of [`${test.info().project.use.baseURL}check.html?lang=en`, `${pathToFileURL(`${dist}/dlq-lab.html`).href}?lang=en&lab=check`]) {
+  for (const page of [`${test.info().project.use.baseURL}check.html?lang=en`, `${pathToFileURL(`${siteFolder}/dlq-lab.html`).href}?lang=en&lab=check`]) {
     await webkit.send('/url', { url: `${page}#1.lifecycle.c` });
     await sees(result, holds('3,360'));
   }

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { FRAME_SCRIPT, FRAME_SCRIPT_HASH } from '../../../web/src/labs/code/sandbox/policy.ts';
 import { words } from '../../../web/src/labs/code/sandbox/words.en.ts';
 import { checkInPage, solutionOf } from '../code-driver.ts';
-import { built, dist, expect, page as html, test } from '../elsewhere.ts';
+import { built, expect, page as html, siteFolder, test } from '../elsewhere.ts';
 import { whole } from '../lab.ts';
 import { builtPython, inPythonHandler, isPythonFile, pythonSolutionOf } from '../python-sources.ts';
 
@@ -21,8 +21,8 @@ const element = (scriptSources: string, attributes = '') =>
 
 test('only pages that can show the lab allow its sandbox, by its hash', () => {
   expect(FRAME_SCRIPT_HASH).toBe(`'sha256-${createHash('sha256').update(FRAME_SCRIPT).digest('base64')}'`);
-  const policyOf = (file: string) => /Content-Security-Policy"\s+content="([^"]*)/.exec(readFileSync(`${dist}/${file}`, 'utf8'))?.[1];
-  const allowing = (source: string) => readdirSync(dist).filter((file) => file.endsWith('.html') && policyOf(file)?.includes(source));
+  const policyOf = (file: string) => /Content-Security-Policy"\s+content="([^"]*)/.exec(readFileSync(`${siteFolder}/${file}`, 'utf8'))?.[1];
+  const allowing = (source: string) => readdirSync(siteFolder).filter((file) => file.endsWith('.html') && policyOf(file)?.includes(source));
   expect(allowing(FRAME_SCRIPT_HASH)).toEqual(['code.html', 'dlq-lab-course.html', 'embed.html', 'teach.html']);
   expect(allowing('blob:')).toEqual(['code.html', 'dlq-lab-course.html', 'dlq-lab.html', 'embed.html', 'teach.html']);
   expect(allowing("'unsafe-")).toEqual([]);

@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { pageWords } from '../../../web/build/words.ts';
 import { texts } from '../../../web/src/ui/text/language.ts';
-import { built, dist, expect, page as written, test } from '../elsewhere.ts';
+import { built, expect, siteFolder, page as written, test } from '../elsewhere.ts';
 
 const { chrome } = texts.en;
 const { site } = pageWords.en;
@@ -45,7 +45,7 @@ test.describe('without scripts', () => {
       await expect(missing('en')).toContainText(site.noScript);
       await expect(missing('th')).toContainText(pageWords.th.site.noScript);
     }
-    await page.goto(pathToFileURL(`${dist}/dlq-lab.html`).href);
+    await page.goto(pathToFileURL(`${siteFolder}/dlq-lab.html`).href);
     await expect(missing('en')).toContainText(site.noScript);
     await expect(page.getByRole('article')).toHaveCount(2);
     for (const article of await page.getByRole('article').all()) await expect(article).toBeVisible();
@@ -53,8 +53,8 @@ test.describe('without scripts', () => {
 });
 
 test.describe('in a browser that is too old', () => {
-  const file = pathToFileURL(`${dist}/dlq-lab.html`).href;
-  const frame = pathToFileURL(`${dist}/embed.html`).href;
+  const file = pathToFileURL(`${siteFolder}/dlq-lab.html`).href;
+  const frame = pathToFileURL(`${siteFolder}/embed.html`).href;
 
   test('custom elements: the page, the one file and the frame say which browsers will do', async ({ page }) => {
     await page.addInitScript('delete window.customElements');

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import serve from 'serve-handler';
-import { dist } from '../elsewhere.ts';
+import { siteFolder } from '../elsewhere.ts';
 import { expect, test, whole } from '../lab.ts';
 
 test.use({ keepsOffline: true });
@@ -11,7 +11,7 @@ test.use({ keepsOffline: true });
 const labsByPath = { 'crash-levels.html': 'crash-levels', 'delivery?lang=th': 'delivery', 'index.html': 'lifecycle', '': 'lifecycle' };
 
 test('pages open with and without .html, online and offline', { tag: '@gate' }, async ({ page }) => {
-  const server = createServer((request, response) => serve(request, response, { public: dist })).listen(0, '127.0.0.1');
+  const server = createServer((request, response) => serve(request, response, { public: siteFolder })).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const stop = () => server.close().closeAllConnections();

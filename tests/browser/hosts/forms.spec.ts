@@ -11,7 +11,7 @@ import { headerTexts } from '../../../web/src/site/text/header.ts';
 import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
 import { th } from '../../../web/src/ui/text/th.ts';
 import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
-import { built, check, dist, expect, leadToSuccess, page as written, test } from '../elsewhere.ts';
+import { built, check, dist, expect, leadToSuccess, siteFolder, page as written, test } from '../elsewhere.ts';
 import { solveFirstContact } from '../exercise.ts';
 import { answers, speak, whole } from '../lab.ts';
 import { solveExpiryScene } from '../lesson.ts';
@@ -55,7 +55,7 @@ test('on a page of another origin: labs and a check of the module, beside sandbo
 const withoutInitStorage = test.extend({ isNew: true });
 
 withoutInitStorage('the one file, opened from a disk at a link: its moment, every lab and the lesson', { tag: '@gate' }, async ({ page, elsewhere }) => {
-  const file = pathToFileURL(`${dist}/dlq-lab.html`).href;
+  const file = pathToFileURL(`${siteFolder}/dlq-lab.html`).href;
   await page.goto(`${file}?lang=th#1.lifecycle.c~s1-2~a~f~n12`);
   await expect(page.locator('li[data-gate=age]')).toContainText(th.facts.age(12, 12));
   await whole(page);

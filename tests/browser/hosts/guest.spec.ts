@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { pathToFileURL } from 'node:url';
 import { words as labWords } from '../../../web/src/labs/lifecycle/words.en.ts';
 import { faults } from '../axe.ts';
-import { built, dist, expect, page as written, test } from '../elsewhere.ts';
+import { built, expect, siteFolder, page as written, test } from '../elsewhere.ts';
 import { folders } from '../../../web/build/labs.ts';
 import { namesIn } from '../../../web/src/site/lab-names.ts';
 import { Lab } from '../lab.ts';
@@ -81,7 +81,7 @@ test('a lab keeps clear of a bar of the page around, and where its module is ref
   await expect.poll(() => elsewhere.said.join()).toContain('CORS');
   // A page on a disk has no origin that a module could come from.
   const folder = mkdtempSync(`${tmpdir()}/dlq-lab-disk-`);
-  writeFileSync(`${folder}/page.html`, `<dlq-lab lang="en"><p>This lab needs a server.</p></dlq-lab><script type="module" src="${pathToFileURL(`${dist}/dlq-lab.js`)}"></script>`);
+  writeFileSync(`${folder}/page.html`, `<dlq-lab lang="en"><p>This lab needs a server.</p></dlq-lab><script type="module" src="${pathToFileURL(`${siteFolder}/dlq-lab.js`)}"></script>`);
   await page.goto(pathToFileURL(`${folder}/page.html`).href);
   await expect(page.getByText('This lab needs a server.')).toBeVisible();
   rmSync(folder, { recursive: true });

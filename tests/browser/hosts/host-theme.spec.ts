@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import axe from 'axe-core';
 import { unzipSync } from 'fflate';
-import { built, dist, expect, page as htmlPage, test } from '../elsewhere.ts';
+import { built, expect, page as htmlPage, siteFolder, test } from '../elsewhere.ts';
 import { Lab } from '../lab.ts';
 
 /** WCAG AA, for body text. */
@@ -45,7 +45,7 @@ const forms: Record<string, (theme: string) => string> = {
 
 for (const [form, markup] of Object.entries(forms)) {
   test(`${form}: text is readable on any host page`, async ({ page, elsewhere }) => {
-    const sco = unzipSync(readFileSync(`${dist}/dlq-lab-scorm-1.2.zip`));
+    const sco = unzipSync(readFileSync(`${siteFolder}/dlq-lab-scorm-1.2.zip`));
     const scripts = Object.entries(sco).filter(([name]) => name.endsWith('.js'));
     const systemsByTheme = { auto: ['dark', 'light'], light: ['dark'], dark: ['light'] } as const;
     const origin = await elsewhere.serve({

@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import type { Locator, Page } from '@playwright/test';
 import handler from 'serve-handler';
 import { order } from '../../../web/src/site/structure.ts';
-import { dist } from '../elsewhere.ts';
+import { siteFolder } from '../elsewhere.ts';
 import { test as base, expect, openLabMenu, whole } from '../lab.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -25,7 +25,7 @@ const test = base.extend<{ host: { folder: string; url: string } }>({
   host: async ({ page }, use) => {
     const folder = mkdtempSync(`${tmpdir()}/dlq-lab-host-`);
     mkdirSync(`${folder}/lab`);
-    for (const file of ['dlq-lab.js', 'labs']) cpSync(`${dist}/${file}`, `${folder}/lab/${file}`, { recursive: true });
+    for (const file of ['dlq-lab.js', 'labs']) cpSync(`${siteFolder}/${file}`, `${folder}/lab/${file}`, { recursive: true });
     const server = createServer((request, response) => handler(request, response, { public: folder }));
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;

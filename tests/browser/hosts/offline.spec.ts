@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { texts } from '../../../web/src/ui/text/language.ts';
 import { updateTexts } from '../../../web/src/site/text/update.ts';
 import { checkInPage, solutionOf } from '../code-driver.ts';
-import { type Answer, check, dist, expect, listen, test } from '../elsewhere.ts';
+import { type Answer, check, expect, listen, siteFolder, test } from '../elsewhere.ts';
 import { speak, whole } from '../lab.ts';
 
 test.use({ keepsOffline: true });
@@ -13,16 +13,16 @@ const kinds: Record<string, string> = { js: 'text/javascript', css: 'text/css', 
 
 /** The site as a host sends it. */
 function site(): Record<string, Answer> {
-  const files = [...readdirSync(dist), ...readdirSync(`${dist}/assets`).map((name) => `assets/${name}`)].filter((name) => name.includes('.'));
+  const files = [...readdirSync(siteFolder), ...readdirSync(`${siteFolder}/assets`).map((name) => `assets/${name}`)].filter((name) => name.includes('.'));
   const answers = Object.fromEntries(
-    files.map((name) => [`/${name}`, { type: kinds[name.split('.').pop() ?? ''] ?? 'application/json', body: readFileSync(`${dist}/${name}`) }]),
+    files.map((name) => [`/${name}`, { type: kinds[name.split('.').pop() ?? ''] ?? 'application/json', body: readFileSync(`${siteFolder}/${name}`) }]),
   );
   return { ...answers, '/': answers['/index.html'] as Answer };
 }
 
 /** Replaces the site with its next version: every asset has another name, and the old ones are gone. */
 function deployNext(answers: Record<string, Answer>): void {
-  const assets = readdirSync(`${dist}/assets`);
+  const assets = readdirSync(`${siteFolder}/assets`);
   const next = (text: string) => assets.reduce((text, name) => text.replaceAll(name, name.replace('.', '.next.')), text);
   for (const [path, answer] of Object.entries(answers)) {
     delete answers[path];

@@ -2,11 +2,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { pageWords } from '../../../web/build/words.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
-import { built, dist, expect, test } from '../elsewhere.ts';
+import { built, expect, siteFolder, test } from '../elsewhere.ts';
 
 test.use({ keepsOffline: true });
 
-const files = readdirSync(`${dist}/site`, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
+const files = readdirSync(siteFolder, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
 
 const fileLike = (pattern: RegExp): string => files.find((path) => pattern.test(path)) ?? `no file matches ${pattern}`;
 
@@ -35,10 +35,10 @@ for (const [kind, pattern] of [
 
 test('every page has a link preview, which is in both languages for the home page', () => {
   const property = (page: string, name: string) =>
-    new RegExp(`property="og:${name}" content="([^"]+)"`).exec(readFileSync(`${dist}/site/${page}`, 'utf8'))?.[1];
+    new RegExp(`property="og:${name}" content="([^"]+)"`).exec(readFileSync(`${siteFolder}/${page}`, 'utf8'))?.[1];
   for (const page of files.filter((path) => /^(?!dlq-lab|embed).*\.html$/.test(path))) {
     for (const name of ['title', 'description']) expect(property(page, name), page).toBeTruthy();
-    expect(existsSync(`${dist}/site/${property(page, 'image')?.split('/').at(-1)}`), page).toBe(true);
+    expect(existsSync(`${siteFolder}/${property(page, 'image')?.split('/').at(-1)}`), page).toBe(true);
   }
   expect(property('index.html', 'title')).toMatch(/\p{Script=Thai}.*safe to redrive/u);
   for (const { labs } of Object.values(pageWords)) expect(property('index.html', 'description')).toContain(labs.lifecycle.description);

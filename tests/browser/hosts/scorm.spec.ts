@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { unzipSync } from 'fflate';
 import type { FrameLocator } from '@playwright/test';
-import { type Answer, dist, expect, page as written, test } from '../elsewhere.ts';
+import { type Answer, expect, siteFolder, page as written, test } from '../elsewhere.ts';
 import { folders } from '../../../web/build/labs.ts';
 import { packagedSets, packageFile, scormVersions } from '../../../web/src/site/scorm/sets.ts';
 import { levelsTexts } from '../words.ts';
@@ -49,7 +49,7 @@ const list = (frame: FrameLocator) => frame.locator('summary').filter({ hasText:
 
 for (const [version, runtime] of Object.entries(runtimes)) {
   test(`SCORM ${version}: a solved level is scored, and is there when the learner comes back`, { tag: '@gate' }, async ({ page, elsewhere }) => {
-    const files = unzipSync(readFileSync(`${dist}/dlq-lab-scorm-${version}.zip`));
+    const files = unzipSync(readFileSync(`${siteFolder}/dlq-lab-scorm-${version}.zip`));
     const manifest = Buffer.from(files['imsmanifest.xml'] ?? []).toString();
     const [, parameters] = /parameters="(\?lab=levels)"/.exec(manifest) ?? [];
     const [, start] = /<resource [^>]*href="(.*?)"/.exec(manifest) ?? [];
@@ -75,7 +75,7 @@ for (const [version, runtime] of Object.entries(runtimes)) {
 
 test('the manifests list the five sets, each under a stable identifier, and SCORM 2004 has sequencing', async ({ page }) => {
   for (const version of Object.keys(runtimes)) {
-    const { 'imsmanifest.xml': xml = [], ...files } = unzipSync(readFileSync(`${dist}/dlq-lab-scorm-${version}.zip`));
+    const { 'imsmanifest.xml': xml = [], ...files } = unzipSync(readFileSync(`${siteFolder}/dlq-lab-scorm-${version}.zip`));
     const manifest = await page.evaluate((text) => {
       const root = new DOMParser().parseFromString(text, 'text/xml');
       const values = (selector: string, name: string) => [...root.querySelectorAll(selector)].map((it) => it.getAttribute(name));
@@ -103,7 +103,7 @@ test('the package of a set has one item, titled in Thai and English, and only th
     for (const version of scormVersions) {
       const names: string[] = [];
       const filter = ({ name }: { name: string }) => names.push(name) > 0 && name === 'imsmanifest.xml';
-      const manifest = Buffer.from(unzipSync(readFileSync(`${dist}/${packageFile(version, set)}`), { filter })['imsmanifest.xml'] ?? []).toString();
+      const manifest = Buffer.from(unzipSync(readFileSync(`${siteFolder}/${packageFile(version, set)}`), { filter })['imsmanifest.xml'] ?? []).toString();
       const all = (pattern: RegExp) => [...manifest.matchAll(pattern)].map(([, value]) => value);
       expect(manifest).toContain(`<manifest identifier="dlq-lab-${set}"`);
       expect(all(/<item ([^>]*)>/g)).toEqual([`identifier="${set}" identifierref="page" isvisible="true"`]);

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { embedSnippet } from '../../../web/src/ui/embed/snippet.ts';
 import { checkInPage } from '../code-driver.ts';
-import { dist, expect, page as hostPage, test } from '../elsewhere.ts';
+import { expect, page as hostPage, siteFolder, test } from '../elsewhere.ts';
 import { readGuide, sampleIn } from '../guide-samples.ts';
 import { whole } from '../lab.ts';
 import { pythonSolutionOf } from '../python-sources.ts';
@@ -17,7 +17,7 @@ const GUIDE = 'EMBEDDING.md';
 /** The chapter is in a subfolder, so its path to the root is not empty. */
 function writeBook(folder: string): void {
   mkdirSync(`${folder}/part`, { recursive: true });
-  for (const file of FILES) cpSync(`${dist}/${file}`, `${folder}/lab/${file}`, { recursive: true });
+  for (const file of FILES) cpSync(`${siteFolder}/${file}`, `${folder}/lab/${file}`, { recursive: true });
   const head = sampleIn(GUIDE, 'mdbook').replace('{{ path_to_root }}', '../');
   const embed = { lab: 'code', level: 'ack-order', title: 'Lab', language: 'en', isCompact: true, python: true } as const;
   const snippet = embedSnippet('documentation', embed, '/course/lab/');

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { texts } from '../../../web/src/ui/text/language.ts';
-import { built, dist, type Elsewhere, expect, leadToSuccess, listen, page as written, test } from '../elsewhere.ts';
+import { built, dist, type Elsewhere, expect, leadToSuccess, listen, siteFolder, page as written, test } from '../elsewhere.ts';
 import { Lab, test as labTest, whole, openLabMenu } from '../lab.ts';
 import { labWords, toolsTexts } from '../words.ts';
 
@@ -116,7 +116,7 @@ test("the element's example: its moment, its colours, its events, and the text i
     }
     for (const property of names('cssProperties')) {
       expect(reference).toContain(`\`${property}\``);
-      expect(readFileSync(`${dist}/dlq-lab.js`, 'utf8')).toMatch(new RegExp(`${property}\\b`));
+      expect(readFileSync(`${siteFolder}/dlq-lab.js`, 'utf8')).toMatch(new RegExp(`${property}\\b`));
     }
   });
   const plain = await browser.newPage({ javaScriptEnabled: false });

@@ -6,7 +6,7 @@ import { words } from '../../../web/src/site/teach/gallery/words.en.ts';
 import { withoutJoiners } from '../../../web/src/ui/text/joiners.ts';
 import { faults } from '../axe.ts';
 import { checkInPage, solutionOf } from '../code-driver.ts';
-import { built, dist, type Elsewhere, expect, page as hostPage, test } from '../elsewhere.ts';
+import { built, type Elsewhere, expect, page as hostPage, siteFolder, test } from '../elsewhere.ts';
 import { solveFirstContact } from '../exercise.ts';
 import { openGallery, skipPreviews, snippetOf } from '../gallery.ts';
 import { speak, whole } from '../lab.ts';
@@ -90,7 +90,7 @@ const QUERIES = {
 
 const MAX_COMPACT = { width: 624, height: 800 };
 
-const filesOf = (...folders: string[]) => folders.flatMap((folder) => readdirSync(`${dist}/${folder}`).map((file) => `${folder}/${file}`));
+const filesOf = (...folders: string[]) => folders.flatMap((folder) => readdirSync(`${siteFolder}/${folder}`).map((file) => `${folder}/${file}`));
 
 const publish = (elsewhere: Elsewhere, folders = ['labs', 'python']): Promise<string> =>
   elsewhere.serve(Object.fromEntries(['dlq-lab.js', 'embed.html', ...filesOf(...folders)].map((file) => [`/${file}`, built(file)])));

@@ -9,7 +9,7 @@ import { type LabName, order } from '../../../web/src/site/structure.ts';
 import { allGroups } from '../../../web/src/site/teach/gallery/entries.ts';
 import { type Embed, embedSnippet } from '../../../web/src/ui/embed/snippet.ts';
 import { words } from '../../../web/src/ui/embed/words.en.ts';
-import { built, dist, type Elsewhere, expect, page as hostPage, test } from '../elsewhere.ts';
+import { built, type Elsewhere, expect, page as hostPage, siteFolder, test } from '../elsewhere.ts';
 import { codeField, forward, solveFirstContact } from '../exercise.ts';
 import { openGallery, skipPreviews, snippetOf } from '../gallery.ts';
 import { openLabMenu, whole } from '../lab.ts';
@@ -22,7 +22,7 @@ const POLICY = `default-src 'none'; img-src data:; script-src 'self' 'wasm-unsaf
 
 function publish(elsewhere: Elsewhere, ...blocks: string[]): Promise<string> {
   const files = filesIn('EMBEDDING.md').flatMap((name) =>
-    name.endsWith('/') ? readdirSync(`${dist}/${name}`).map((it) => name + it) : name,
+    name.endsWith('/') ? readdirSync(`${siteFolder}/${name}`).map((it) => name + it) : name,
   );
   return elsewhere.serve({
     ...Object.fromEntries(files.map((file) => [FOLDER + file, { ...built(file), headers: {} }])),

@@ -5,7 +5,7 @@ import { inForms } from '../../../web/build/manifests.ts';
 import { FRAME_SCRIPT_HASH } from '../../../web/src/labs/code/sandbox/policy.ts';
 import { isExerciseSet, type LabName, names, sectionOf } from '../../../web/src/site/registry.ts';
 import { type Language, texts } from '../../../web/src/ui/text/language.ts';
-import { type Answer, built, dist, expect, test, page as written } from '../elsewhere.ts';
+import { type Answer, built, expect, siteFolder, test, page as written } from '../elsewhere.ts';
 import { openLabMenu, whole } from '../lab.ts';
 import { benchTexts, settingsTexts, toolsTexts } from '../words.ts';
 
@@ -39,7 +39,7 @@ async function expectReady(page: Page, count = 1): Promise<void> {
 
 const withoutCors = (...files: string[]): Record<string, Answer> =>
   Object.fromEntries(files.map((file) => [`/${file}`, { ...built(file), headers: {} }]));
-const published = () => withoutCors('dlq-lab.js', 'embed.html', ...readdirSync(`${dist}/labs`).map((file) => `labs/${file}`));
+const published = () => withoutCors('dlq-lab.js', 'embed.html', ...readdirSync(`${siteFolder}/labs`).map((file) => `labs/${file}`));
 const script = (file: string) => `<script type="module" src="${file}"></script>`;
 const frame = (address: string) => `<iframe src="${address}" sandbox="allow-scripts allow-downloads" width="1100" height="900"></iframe>`;
 const framed = (page: Page) => page.frameLocator('iframe').locator('dlq-lab');

@@ -12,6 +12,7 @@ import { answers, listen, whole } from '../lab.ts';
 import { playScenes } from '../lesson.ts';
 
 const dist = fileURLToPath(new URL('../../../dist', import.meta.url));
+const site = `${dist}/site`;
 
 /** The table of sizes that the build writes: of each file its size by gzip and by brotli. */
 const sizes = new Map(
@@ -21,14 +22,14 @@ const sizes = new Map(
   }),
 );
 
-/** The size of a file of `dist/` as a host would send it. */
+/** The size of a file of the site as a host would send it. */
 function sizeOf(file: string): number {
   const size = sizes.get(file);
   if (!size) throw new Error(`${file} has no size`);
   return size.brotli;
 }
 
-/** The files of `dist/` that a page loads until it is ready, in order, with their compressed sizes. */
+/** The files of the site that a page loads until it is ready, in order, with their compressed sizes. */
 async function loaded(page: Page, path: string, name: LabName): Promise<Map<string, number>> {
   const files = new Map<string, number>();
   const hear = (request: Request) => {
@@ -114,29 +115,29 @@ test('a visit to the lesson, with both scenes played, is at most 320 KB', { tag:
 test('the forms of one file are at most 580 KB by gzip, the whole course 3.9 MB, the loader 3 KB, and the table of sizes names every file', { tag: '@gate' }, () => {
   for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js', 'dlq-lab-walls.js']) {
     const size = sizes.get(`/${file}`);
-    expect(size?.gzip).toBe(gzipSync(readFileSync(`${dist}/${file}`), { level: 9 }).length);
+    expect(size?.gzip).toBe(gzipSync(readFileSync(`${site}/${file}`), { level: 9 }).length);
     expect(size?.gzip).toBeLessThanOrEqual(580_000);
   }
   expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(3_900_000);
   expect(sizes.get('/dlq-lab-loader.js')?.gzip).toBeLessThanOrEqual(3000);
-  const page = readFileSync(`${dist}/index.html`);
+  const page = readFileSync(`${site}/index.html`);
   expect(sizeOf('/index.html')).toBe(brotliCompressSync(page, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }).length);
-  expect([...sizes.keys()].sort()).toEqual(filesIn(dist).filter((file) => file !== '/sizes.md' && !/^\/(site|release)\//.test(file)));
+  expect([...sizes.keys()].sort()).toEqual(filesIn(site));
 });
 
-test('dist/site has every file that a host serves, and no Markdown or package', { tag: '@gate' }, () => {
-  const files = filesIn(`${dist}/site`);
-  expect(files).toEqual([...sizes.keys()].filter((file) => !file.startsWith('/package/')).sort());
-  expect(files.filter((file) => file.endsWith('.md'))).toEqual([]);
+test('dist has only what the manual names, and its site has no Markdown or package', { tag: '@gate' }, () => {
+  expect(readdirSync(dist).filter((name) => name !== 'release').sort()).toEqual(['dlq-lab-course.html', 'package', 'site', 'sizes.md']);
+  expect(readFileSync(`${dist}/dlq-lab-course.html`).equals(readFileSync(`${site}/dlq-lab-course.html`))).toBe(true);
+  expect(filesIn(site).filter((file) => file.endsWith('.md') || file.startsWith('/package/'))).toEqual([]);
 });
 
 test('the Python runtime is at most 6.5 MB, has its license notices, and is neither precached nor in the npm package', { tag: '@gate' }, () => {
-  const runtime = [...sizes.keys()].filter((file) => /pyodide|python_stdlib/.test(file));
+  const runtime = [...sizes.keys(), ...filesIn(`${dist}/package`)].filter((file) => /pyodide|python_stdlib/.test(file));
   expect(runtime.sort()).toEqual(Object.values(PYTHON_FILES).map((name) => `/python/${name}`).sort());
   console.log(`Python runtime ${sum(runtime.map(sizeOf))} bytes`);
   expect(sum(runtime.map(sizeOf))).toBeLessThanOrEqual(6_500_000);
-  expect(readFileSync(`${dist}/offline.js`, 'utf8')).not.toMatch(/\.\/(python\/|dlq-lab-scorm)/);
+  expect(readFileSync(`${site}/offline.js`, 'utf8')).not.toMatch(/\.\/(python\/|dlq-lab-scorm)/);
   const { version } = JSON.parse(readFileSync(`${dist}/../node_modules/pyodide/package.json`, 'utf8'));
-  expect(readFileSync(`${dist}/site/python/NOTICE.txt`, 'utf8')).toContain(`pyodide ${version}`);
-  expect(filesIn(`${dist}/site/python`)).toEqual(expect.arrayContaining(['/LICENSE-CPython.txt', '/LICENSE-Pyodide.txt']));
+  expect(readFileSync(`${site}/python/NOTICE.txt`, 'utf8')).toContain(`pyodide ${version}`);
+  expect(filesIn(`${site}/python`)).toEqual(expect.arrayContaining(['/LICENSE-CPython.txt', '/LICENSE-Pyodide.txt']));
 });

@@ -26,7 +26,7 @@ test('code reads every key of every TypeScript catalog', () => {
 });
 
 test('every word for the HTML is in a built page, or in the loader', () => {
-  const dist = path('../../../dist');
+  const dist = path('../../../dist/site');
   const pages = readdirSync(dist)
     .filter((file) => file.endsWith('.html') || file === 'dlq-lab-loader.js')
     .map((file) => readFileSync(`${dist}/${file}`, 'utf8'))

@@ -25,9 +25,9 @@ pub(crate) const LATER: [Module; 2] = [COURSE, TOOLS];
 /// The module that stands in for a release module. No page loads the CLI, so it has none.
 fn substitute(release: &str) -> Option<&'static Module> {
     match release {
-        "command" => None,
+        modules::CLI_MODULE => None,
         "lifecycle" => Some(&MAIN_LAB),
-        "cron" | "triage" | "config" => Some(&TOOLS),
+        "config" | "cron" | "triage" => Some(&TOOLS),
         _ => Some(&COURSE),
     }
 }

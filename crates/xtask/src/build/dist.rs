@@ -15,12 +15,13 @@ const CHECKSUMS: &str = "SHA256SUMS";
 
 /// Builds the site, the course file, the npm archive, the SCORM packages and this platform's CLI.
 pub(crate) fn all() -> Outcome {
-    let dist = build::site()?;
+    build::full()?;
+    let (dist, site) = (root().join("dist"), root().join("dist/site"));
     let release = empty_folder(dist.join("release"))?;
     compress(&dist, "site", &release.join(format!("dlq-lab-{VERSION}-site.tar.gz")))?;
     copy(&dist.join("dlq-lab-course.html"), &release)?;
-    for entry in fs::read_dir(&dist).map_err(|error| Failure::io(&dist, &error))? {
-        let entry = entry.map_err(|error| Failure::io(&dist, &error))?;
+    for entry in fs::read_dir(&site).map_err(|error| Failure::io(&site, &error))? {
+        let entry = entry.map_err(|error| Failure::io(&site, &error))?;
         if entry.file_name().to_string_lossy().starts_with("dlq-lab-scorm-") {
             copy(&entry.path(), &release)?;
         }

@@ -10,13 +10,14 @@ pub(crate) mod dist;
 
 use crate::ci::changes;
 use crate::failure::{Failure, Outcome};
+use crate::files::remove_folder;
 use crate::install::python;
 use crate::process::{npm, npm_tool, output, program, run, run_quietly};
 use crate::progress::{reporting_steps, step};
 use crate::testing::suites;
 use crate::{root, say, target};
 use stamp::Stamp;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
 /// The name of the site's build stamp.
@@ -39,8 +40,10 @@ fn with_environment(stamp: Stamp) -> Stamp {
 const SITE_SUMMARY: &str =
     "  dist/site/                 the whole site, with the files for embedding and the SCORM packages
   dist/dlq-lab-course.html   the course as one file, which opens from a disk
-  dist/package/              the npm package
-Next: try the site with `cargo xtask preview`, or copy dist/site/ to a static host. See EMBEDDING.md.";
+You can copy dist/site/ to a static host now, as EMBEDDING.md describes, or try it with `cargo xtask preview`.
+The npm package is built next. If you do not need it, press Ctrl+C.";
+
+const PACKAGE_SUMMARY: &str = "wrote dist/package/. Next: `npm pack ./dist/package` makes its archive.";
 
 const EMBED_SUMMARY: &str = "  dist-embed/dlq-lab.js          the <dlq-lab> element, with the labs lifecycle, levels, check, delivery and crash-levels
   dist-embed/embed.html          the same labs, for an iframe
@@ -56,12 +59,16 @@ fn bundle(what: &str, vite: &mut Command) -> Outcome {
 
 /// `cargo xtask build`.
 pub(crate) fn full() -> Outcome {
-    println!(
-        "This compiles the tools, the labs and the simulations, optimizes each module, and bundles the site."
-    );
-    site()?;
-    say("wrote");
-    println!("{SITE_SUMMARY}");
+    println!("This builds the site and the course file first, and then the npm package.");
+    reporting_steps(|| {
+        modules::for_site()?;
+        bundle_site()?;
+        say("the site is ready");
+        println!("{SITE_SUMMARY}");
+        modules::for_cli()?;
+        bundle_package()
+    })?;
+    say(PACKAGE_SUMMARY);
     Ok(())
 }
 
@@ -77,33 +84,15 @@ pub(crate) fn embed() -> Outcome {
     Ok(())
 }
 
-/// Builds the static site and the other distribution formats into `dist/`, and returns that folder.
-pub(crate) fn site() -> Outcome<PathBuf> {
-    reporting_steps(|| modules::all().and_then(|()| page()))
-}
-
-/// The part of [`site`] that runs after the wasm modules are built.
-fn page() -> Outcome<PathBuf> {
-    // Tests import the modules. Outside the checkout, nothing else tells Node.js that they are ES modules.
-    let manifest = target().join("bindings/package.json");
-    std::fs::write(&manifest, r#"{"type":"module"}"#).map_err(|error| Failure::io(&manifest, &error))?;
-    let site = root().join("dist");
-    forms()?;
-    let stamp = stamp_of_sources(PAGE)?;
-    // The build writes `sizes.md` last, so that file marks a complete build.
-    if stamp.is_fresh(&site.join("sizes.md")) {
-        return Ok(site);
-    }
-    // The site is built last, because it includes the output of the other builds.
-    bundle("the site", &mut npm_tool("vite", &["build"]))?;
-    stamp.remember();
-    Ok(site)
+/// Builds only `dist/site/` and the course file.
+pub(crate) fn site() -> Outcome {
+    reporting_steps(|| modules::for_site().and_then(|()| bundle_site()))
 }
 
 /// Builds only the npm package, into `dist/package/`.
 pub(crate) fn package() -> Outcome {
-    reporting_steps(|| modules::all().and_then(|()| forms()))?;
-    say("wrote dist/package/. Next: `npm pack ./dist/package` makes its archive.");
+    reporting_steps(|| modules::all().and_then(|()| bundle_package()))?;
+    say(PACKAGE_SUMMARY);
     Ok(())
 }
 
@@ -116,7 +105,8 @@ pub(crate) fn for_page_tests() -> Outcome {
 
 /// Builds the site and the npm archive from wasm modules that are already built.
 pub(crate) fn site_and_archive() -> Outcome {
-    page()?;
+    bundle_site()?;
+    bundle_package()?;
     npm_archive(&target().join("pack"))
 }
 
@@ -134,7 +124,13 @@ fn stamp_of_sources(name: &str) -> Outcome<Stamp> {
         !tests.iter().any(|tests| file.starts_with(tests))
             && (name == PACKAGE || file == changes::SITE_GUIDE || !changes::is_guide(file))
     };
-    Stamp::of_checkout(name, reads, &modules::built()?).map(with_environment)
+    let mut built = modules::built()?;
+    if name != PACKAGE {
+        built.retain(|file| {
+            !file.file_name().is_some_and(|it| it.to_string_lossy().starts_with(modules::CLI_MODULE))
+        });
+    }
+    Stamp::of_checkout(name, reads, &built).map(with_environment)
 }
 
 /// The commit that the npm command's `--version` names. It is empty unless the source is a git checkout of this project.
@@ -143,28 +139,48 @@ fn commit() -> String {
     root().join(".git").exists().then(head).flatten().unwrap_or_default().trim().to_owned()
 }
 
-/// Builds the single-file bundles, and then the engine, which completes the npm package.
-fn forms() -> Outcome {
-    let product = target().join("forms/package/package.json");
-    let forms = stamp_of_sources(FORMS)?;
-    if !forms.is_fresh(&product) {
-        // The package and site builds use this build's files, so they become stale too.
-        for name in [FORMS, PACKAGE, PAGE] {
-            Stamp::forget(name);
-        }
-        bundle("the single files", &mut npm_tool("vite", &["build", "--mode", "forms"]))?;
-        forms.remember();
+/// Bundles the single files, which the site and the npm package both include.
+fn bundle_forms() -> Outcome {
+    let stamp = stamp_of_sources(FORMS)?;
+    if stamp.is_fresh(&target().join("forms/dlq-lab.js")) {
+        return Ok(());
     }
+    for name in [FORMS, PACKAGE, PAGE] {
+        Stamp::forget(name);
+    }
+    bundle("the single files", &mut npm_tool("vite", &["build", "--mode", "forms"]))?;
+    stamp.remember();
+    Ok(())
+}
+
+/// Bundles the site from wasm modules that are already built. That empties `dist/`.
+fn bundle_site() -> Outcome {
+    // Tests import the modules. Outside the checkout, nothing else tells Node.js that they are ES modules.
+    let manifest = target().join("bindings/package.json");
+    std::fs::write(&manifest, r#"{"type":"module"}"#).map_err(|error| Failure::io(&manifest, &error))?;
+    bundle_forms()?;
+    let (dist, stamp) = (root().join("dist"), stamp_of_sources(PAGE)?);
+    // The build writes `sizes.md` last, so that file marks a complete build.
+    if stamp.is_fresh(&dist.join("sizes.md")) {
+        return Ok(());
+    }
+    remove_folder(&dist)?;
+    bundle("the site", &mut npm_tool("vite", &["build"]))?;
+    stamp.remember();
+    Ok(())
+}
+
+/// Bundles the npm package from wasm modules that are already built.
+fn bundle_package() -> Outcome {
+    bundle_forms()?;
     let commit = commit();
-    let package = stamp_of_sources(PACKAGE)?.with_options(&[&commit]);
-    if !package.is_fresh(&root().join("dist/package/package.json")) {
-        Stamp::forget(PACKAGE);
-        bundle(
-            "the npm package",
-            npm_tool("vite", &["build", "--mode", "engine"]).env("VITE_COMMIT", commit),
-        )?;
-        package.remember();
+    let stamp = stamp_of_sources(PACKAGE)?.with_options(&[&commit]);
+    if stamp.is_fresh(&root().join("dist/package/package.json")) {
+        return Ok(());
     }
+    Stamp::forget(PACKAGE);
+    bundle("the npm package", npm_tool("vite", &["build", "--mode", "engine"]).env("VITE_COMMIT", commit))?;
+    stamp.remember();
     Ok(())
 }
 

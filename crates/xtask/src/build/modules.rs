@@ -5,6 +5,7 @@ use crate::build::{development, wasm_opt};
 use crate::ci::{changes, labs, scope};
 use crate::failure::{Failure, Outcome};
 use crate::install::setup::{self, WASM};
+use crate::lint::layers::LAYERS;
 use crate::process::{cargo, program, run};
 use crate::progress::step;
 use crate::{concurrently, for_each_parallel, root, target};
@@ -35,7 +36,13 @@ const LABS: Group = Group {
     wasm_opt: &["-Oz", "--skip-pass=inlining-optimizing", "--skip-pass=local-cse"],
 };
 
-const TOOLS: Group = Group { title: "the tools and the CLI", features: "code,command,readers", ..LABS };
+const TOOLS: Group = Group { title: "the tools", features: "code,readers", ..LABS };
+
+/// The npm package's CLI, which no page loads.
+const CLI: Group = Group { title: "the CLI", features: "code,command,readers", ..LABS };
+
+/// The only module of [`CLI`].
+pub(crate) const CLI_MODULE: &str = "command";
 
 /// The modules that are optimized for speed, because they process millions of states or events.
 const FAST: Group = Group {
@@ -48,13 +55,11 @@ const FAST: Group = Group {
 fn group(module: &str) -> &'static Group {
     match module {
         "check" | "flow" => &FAST,
-        "code" | "command" | "config" | "cron" | "triage" => &TOOLS,
+        "code" | "config" | "cron" | "triage" => &TOOLS,
+        CLI_MODULE => &CLI,
         _ => &LABS,
     }
 }
-
-/// The name of the build stamp of [`TOOLS`], which only `ci --changed` relies on.
-const TOOLS_STAMP: &str = "tool-modules";
 
 /// The Cargo profile of the release modules.
 const SHIPPED: &str = "wasm-small";
@@ -64,14 +69,23 @@ const UNOPTIMIZED: &str = "unoptimized";
 
 /// Builds every release module into `target/bindings/`.
 pub(crate) fn all() -> Outcome {
+    for_site()?;
+    for_cli()
+}
+
+/// Builds the modules that pages load. Each group is optimized while the next one compiles, so that no core waits.
+pub(crate) fn for_site() -> Outcome {
     setup::wasm_target()?;
-    setup::npm_packages()?;
-    concurrently(&compile_all, &glue_program)?;
-    let mut names = names()?;
-    // Start with the largest, so that the cores finish at about the same time.
-    names.sort_by_key(|name| Reverse(compiled(SHIPPED, name).metadata().map_or(0, |it| it.len())));
-    for_each_parallel(&names, |name| finish(name))?;
-    names.iter().try_for_each(|name| declare(name, &target().join(format!("bindings/{name}.d.ts"))))
+    concurrently(&|| compile_group(&TOOLS), &|| setup::npm_packages().and_then(|()| glue_program()))?;
+    concurrently(&|| compile_group(&LABS), &|| finish_group(&TOOLS))?;
+    concurrently(&|| compile_group(&FAST), &|| finish_group(&LABS))?;
+    finish_group(&FAST)
+}
+
+/// Builds the CLI's module, after [`for_site`].
+pub(crate) fn for_cli() -> Outcome {
+    compile_group(&CLI)?;
+    finish_group(&CLI)
 }
 
 /// Builds only the two modules of the embed build, into `target/bindings/`.
@@ -103,19 +117,38 @@ pub(crate) fn declare(name: &str, declarations: &Path) -> Outcome {
     copied.map(drop).map_err(|error| Failure::io(&folder, &error))
 }
 
-fn compile_all() -> Outcome {
-    let names = names()?;
-    let compile_group = |settings: &Group| {
-        compile(settings, names.iter().map(String::as_str).filter(|name| group(name) == settings))
-    };
-    // Cargo would link the tools again after any change in a teaching crate, which they reach only by the CLI's re-exports.
-    let tools = Stamp::of_checkout(TOOLS_STAMP, is_read_by_tools, &[])?;
-    if scope::get().crates.is_none() || !tools.is_fresh(&compiled(SHIPPED, "command")) {
-        Stamp::forget(TOOLS_STAMP);
-        compile_group(&TOOLS)?;
-        tools.remember();
+fn names_in(settings: &Group) -> Outcome<Vec<String>> {
+    Ok(names()?.into_iter().filter(|name| group(name) == settings).collect())
+}
+
+fn compile_group(settings: &Group) -> Outcome {
+    let names = names_in(settings)?;
+    let compile_names = || compile(settings, names.iter().map(String::as_str));
+    if ![&TOOLS, &CLI].contains(&settings) {
+        return compile_names();
     }
-    [&LABS, &FAST].into_iter().try_for_each(compile_group)
+    // Cargo would link these again after a change in a teaching crate, which they reach at most by the CLI's re-exports.
+    let stamp = Stamp::of_checkout(&compiled_stamp(settings), is_read_by_tools, &[])?;
+    if scope::get().crates.is_some() && names.iter().all(|name| stamp.is_fresh(&compiled(SHIPPED, name))) {
+        return Ok(());
+    }
+    Stamp::forget(&compiled_stamp(settings));
+    compile_names()?;
+    stamp.remember();
+    Ok(())
+}
+
+/// The name of the build stamp of a group's compiled modules, which only `ci --changed` relies on.
+fn compiled_stamp(settings: &Group) -> String {
+    format!("compiled {}", settings.title)
+}
+
+fn finish_group(settings: &Group) -> Outcome {
+    let mut names = names_in(settings)?;
+    // Start with the largest, so that the cores finish at about the same time.
+    names.sort_by_key(|name| Reverse(compiled(SHIPPED, name).metadata().map_or(0, |it| it.len())));
+    for_each_parallel(&names, |name| finish(name))?;
+    names.iter().try_for_each(|name| declare(name, &target().join(format!("bindings/{name}.d.ts"))))
 }
 
 fn is_read_by_tools(path: &str) -> bool {
@@ -145,7 +178,7 @@ pub(crate) fn one(name: &str) -> Outcome {
     }
     setup::wasm_target()?;
     setup::npm_packages()?;
-    Stamp::forget(TOOLS_STAMP);
+    Stamp::forget(&compiled_stamp(group(name)));
     compile(group(name), [name].into_iter())?;
     glue_program()?;
     finish(name)
@@ -247,7 +280,7 @@ fn optimize(module: &Path, name: &str, draft: &Path) -> Outcome {
     let wasm = wasm.to_string_lossy();
     let memory = ["--low-memory-unused", "--zero-filled-memory", &wasm, "-o", &wasm];
     // Skip wasm-opt for the CLI's module: it is the largest, and no page downloads it.
-    if name != "command" {
+    if name != CLI_MODULE {
         run(
             &mut wasm_opt::command(&[group(name).wasm_opt, &memory].concat()),
             "Run `npm ci` and the command again.",
@@ -294,10 +327,11 @@ fn cargo_home() -> PathBuf {
     home.or_else(|| Some(std::env::home_dir()?.join(".cargo"))).unwrap_or_default()
 }
 
-/// The rustc flags that strip this machine's paths from a module's panic messages, as TOML for Cargo's `--config`.
+/// The rustc flags that strip this machine's paths and the layers' folders from a module's panic messages, as TOML for Cargo's `--config`.
 fn rustflags(cargo_home: &Path, checkout: &Path) -> String {
-    let flags = [&cargo_home.join("registry/src"), checkout]
-        .map(|folder| format!("--remap-path-prefix={}=", folder.display()));
+    let layers = LAYERS.map(|layer| Path::new("crates").join(layer));
+    let folders = [cargo_home.join("registry/src"), checkout.to_owned()].into_iter().chain(layers);
+    let flags: Vec<_> = folders.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect();
     format!("target.{WASM}.rustflags={}", flags.to_toml_value())
 }
 

@@ -5,7 +5,7 @@ use crate::files::files;
 use crate::{root, say};
 
 /// The folders of `crates/` that hold a layer, in order. The crates outside them are the last layer.
-const LAYERS: [&str; 3] = ["base", "labs", "tools"];
+pub(crate) const LAYERS: [&str; 3] = ["base", "labs", "tools"];
 
 /// A package in `crates/`.
 pub(crate) struct Crate {
