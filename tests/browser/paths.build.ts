@@ -62,7 +62,7 @@ test('the table of sizes names files as their URLs do', async () => {
   const folder = test.info().outputPath();
   mkdirSync(`${folder}/assets`);
   writeFileSync(`${folder}/assets/a.js`, 'abc');
-  await replacing(path, { relative: path.win32.relative }, () => writeSizes(folder));
+  await replacing(path, { relative: path.win32.relative }, () => writeSizes(folder, `${folder}/sizes.md`));
   expect(readFileSync(`${folder}/sizes.md`, 'utf8')).toContain('| assets/a.js | 3 |');
 });
 

@@ -8,7 +8,7 @@
 // - The worker is a classic script from a blob: a page from a disk or in a sandbox cannot start a module worker.
 // - All forms come from one build. `form-files.ts` says which labs each contains; the modules and the frame load the others on demand.
 import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
-import type { Plugin, UserConfig } from 'vite';
+import type { Alias, Plugin, UserConfig } from 'vite';
 import { archiveReader } from './archive.ts';
 import { Chunks } from './chunks.ts';
 import { bindings, core, wasmName } from './core.ts';
@@ -28,14 +28,11 @@ const built = `${targetDirectory}/forms`;
 /** The modules that `forms` stands for; the check's is made to be fast, and runs in a worker. */
 const inOne = ['lifecycle', 'exercises', 'delivery', 'crash_exercises'];
 
-/** What is asked for, by where it is found. */
-const oneModule = (): Record<string, string> =>
-  Object.fromEntries(
-    inOne.flatMap((module) => [
-      [`bindings/${module}.js`, `${bindings}/forms.js`],
-      [`core:${module}`, 'core:forms'],
-    ]),
-  );
+/** Redirects each of them to `forms`. A string as `find` would also match a worker below it, such as `core:exercises/flow/…`. */
+const oneModule: Alias[] = inOne.flatMap((module) => [
+  { find: `bindings/${module}.js`, replacement: `${bindings}/forms.js` },
+  { find: new RegExp(`^core:${module}$`), replacement: 'core:forms' },
+]);
 
 /** `rem` is the size of somebody else's page; there a lab has a size of its own. A query of the width cannot read it. */
 const ownSize = (sheet: string): string =>
@@ -72,7 +69,7 @@ export function forms(root: string, { plugins = [], resolve, ...common }: UserCo
     publicDir: false,
     plugins: [core(root, true), labOutline(), formsTold('./'), ownSizes, ...plugins, assemble(root, filesOf)],
     define: { 'import.meta.url': 'FORM.url' },
-    resolve: { alias: { ...oneModule(), ...(resolve?.alias as Record<string, string>) } },
+    resolve: { alias: [...oneModule, ...Object.entries(resolve?.alias ?? {}).map(([find, replacement]) => ({ find, replacement }))] },
     build: {
       outDir: built,
       emptyOutDir: true,

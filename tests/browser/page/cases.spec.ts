@@ -14,7 +14,8 @@ const test = testOf('cases');
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url));
 const stories = (language: Language): Record<CaseName, CaseStory> =>
   JSON.parse(`${read(`web/src/labs/triage-cases/stories.${language}.json`)}`);
-const reasons = (language: Language): Record<string, string> => JSON.parse(`${read(`crates/tools/report/messages/triage.${language}.json`)}`).why;
+const reasons = (language: Language): Record<string, string> =>
+  JSON.parse(`${read(`crates/tools/report/messages/triage.${language}.json`)}`).why;
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
 
 /** The one gate that holds each case, and why; null where a redrive is right. */

@@ -90,7 +90,8 @@ const QUERIES = {
 
 const MAX_COMPACT = { width: 624, height: 800 };
 
-const filesOf = (...folders: string[]) => folders.flatMap((folder) => readdirSync(`${siteFolder}/${folder}`).map((file) => `${folder}/${file}`));
+const filesOf = (...folders: string[]) =>
+  folders.flatMap((folder) => readdirSync(`${siteFolder}/${folder}`).map((file) => `${folder}/${file}`));
 
 const publish = (elsewhere: Elsewhere, folders = ['labs', 'python']): Promise<string> =>
   elsewhere.serve(Object.fromEntries(['dlq-lab.js', 'embed.html', ...filesOf(...folders)].map((file) => [`/${file}`, built(file)])));

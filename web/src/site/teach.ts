@@ -1,8 +1,8 @@
 // The Teach page. The small single file has no gradebook, so it only verifies codes, and leaves out the other cards.
 import { html, nothing, type TemplateResult } from 'lit';
 import { form } from '../core/form.ts';
-import type { DrillId } from '../core/types/incident.ts';
 import type { Row } from '../core/types/exercises.ts';
+import type { DrillId } from '../core/types/incident.ts';
 import { verificationForm } from '../ui/teacher.ts';
 import { levelsTexts } from '../ui/text/levels.ts';
 import { codeTitles } from './code-titles.ts';

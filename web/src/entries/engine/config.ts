@@ -3,8 +3,8 @@ import source from 'core:config';
 import init, { ConfigAnalyzer } from 'bindings/config.js';
 import { compile } from '../../core/core.ts';
 import { defined, type Inputs, toFiles } from '../../core/inputs.ts';
-import type { ReportFormat, ReportLanguage, ReportOptions } from '../../core/types/report.ts';
 import type { ConfigOptions as AllOptions, ConfigResult, ConfigRule, Diagnostic, DiagnosticText, Fix } from '../../core/types/config.ts';
+import type { ReportFormat, ReportLanguage, ReportOptions } from '../../core/types/report.ts';
 
 export type ConfigOptions = Partial<AllOptions>;
 

@@ -3,8 +3,8 @@ import source from 'core:command';
 import init, { TriageAnalyzer } from 'bindings/command.js';
 import { compile } from '../../core/core.ts';
 import { defined, type Inputs, toFiles } from '../../core/inputs.ts';
-import type { TriageGate, TriageMessage, TriageOverview, TriageResult } from '../../core/types/triage.ts';
 import type { ReportFormat, ReportOptions } from '../../core/types/report.ts';
+import type { TriageGate, TriageMessage, TriageOverview, TriageResult } from '../../core/types/triage.ts';
 
 export type { TriageGate, TriageMessage, TriageOverview };
 

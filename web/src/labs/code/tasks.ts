@@ -49,7 +49,10 @@ const withoutComments = (source: string, language: CodeLanguage): string =>
   source.replaceAll('\r', '').replace(comments[language], '').trimStart();
 
 const exerciseFile = (task: TaskName, kind: 'starter' | 'solution', language: CodeLanguage): string =>
-  withoutComments(files[`../../../../crates/tools/codecheck/exercises/${task}.${kind}.${codeLanguages[language].extension}`] ?? '', language);
+  withoutComments(
+    files[`../../../../crates/tools/codecheck/exercises/${task}.${kind}.${codeLanguages[language].extension}`] ?? '',
+    language,
+  );
 
 export const starterOf = (task: TaskName, language: CodeLanguage): string =>
   task === 'state-machine'

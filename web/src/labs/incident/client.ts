@@ -2,8 +2,8 @@
 import source from 'core:incident';
 import init, { DrillLab } from 'bindings/incident.js';
 import { compile } from '../../core/core.ts';
-import type { Action, DrillView, Query, TriageExport } from '../../core/types/incident.ts';
 import type { Row } from '../../core/types/exercises.ts';
+import type { Action, DrillView, Query, TriageExport } from '../../core/types/incident.ts';
 import type { Verifier } from '../../core/verifier.ts';
 
 /** One attempt at a variant. */

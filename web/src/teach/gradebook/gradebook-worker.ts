@@ -1,8 +1,8 @@
 // The gradebook's worker: it reads the input, keeps the submissions, and builds the table and the CSV of codes.
 import source from 'core:gradebook';
 import initGradebook, { ClassGradebook } from 'bindings/gradebook.js';
-import type { Catalog, Options, Reading, Refusal, Table } from '../../core/types/gradebook.ts';
 import type { Row } from '../../core/types/exercises.ts';
+import type { Catalog, Options, Reading, Refusal, Table } from '../../core/types/gradebook.ts';
 import { expose } from '../../core/worker-replies.ts';
 import { type CodeWords, codesCsv } from '../../ui/shell/csv.ts';
 

@@ -1,8 +1,8 @@
 // The queue config checker's worker. It reads files, applies fixes and runs the check, and keeps no state.
 import source from 'core:config';
 import init, { ConfigAnalyzer } from 'bindings/config.js';
-import type { ReportFormat, ReportOptions } from '../../core/types/report.ts';
 import type { ConfigScreen } from '../../core/types/config.ts';
+import type { ReportFormat, ReportOptions } from '../../core/types/report.ts';
 import { expose } from '../../core/worker-replies.ts';
 import { newProject, type Project, type SourceFile, splitLines, toOptions } from './project.ts';
 import type { Selection } from './selection.ts';

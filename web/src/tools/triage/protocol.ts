@@ -1,6 +1,7 @@
 // The messages between the triage page and its worker. Each request has all inputs, so a restarted worker can answer it.
-import type { GroupFilter, TermEdit, TriageScreen } from '../../core/types/triage.ts';
+
 import type { ReportOptions } from '../../core/types/report.ts';
+import type { GroupFilter, TermEdit, TriageScreen } from '../../core/types/triage.ts';
 
 /** The size limit for all files together. */
 export const MAX_MEGABYTES = 256;
