@@ -14,6 +14,7 @@ import { pages } from './web/build/pages.ts';
 import { root } from './web/build/root.ts';
 import { readRules } from './web/build/rules.ts';
 import { sandboxRunner } from './web/build/sandbox.ts';
+import { sizes } from './web/build/sizes.ts';
 import { translations } from './web/build/translations.ts';
 import { tsconfig } from './web/build/tsconfig.ts';
 
@@ -111,6 +112,6 @@ function site(): UserConfig {
 
 export default defineConfig(({ mode, command, isPreview }) => {
   if (command === 'serve' && !isPreview) return development(root, { ...common, plugins: [tokenSheet, labFolders, registries, labOutline(), translations, rules, sandboxRunner(root)] });
-  const build = { forms, engine, embed }[mode];
+  const build = { forms, engine, embed, sizes }[mode];
   return build ? build(root, { ...common, plugins: [labFolders, registries, translations, rules, sandboxRunner(root), styles, imports] }, target) : site();
 });

@@ -19,7 +19,6 @@ import { writePackage } from './package.ts';
 import { writePython } from './python.ts';
 import { writeScorm } from './scorm.ts';
 import { site } from './site-url.ts';
-import { writeSizes } from './sizes.ts';
 import { target as targetDirectory } from './target.ts';
 
 /** Where the forms are built to; the site's build takes them from there. */
@@ -136,7 +135,7 @@ export function formsTold(folder: string): Plugin {
 export function besideSite(root: string): Plugin[] {
   const place: Plugin = {
     name: 'beside-site',
-    async closeBundle() {
+    closeBundle() {
       const folder = `${root}/dist/site`;
       writePython(root, `${folder}/python`);
       cpSync(`${root}/web/preview.png`, `${folder}/preview.png`);
@@ -145,8 +144,6 @@ export function besideSite(root: string): Plugin[] {
         cpSync(`${built}/dlq-lab-course.html`, `${root}/dist/dlq-lab-course.html`);
         writeScorm(root, folder);
       }
-      // Site generators compile any Markdown in their public folder, so the table is outside the site.
-      await writeSizes(folder, `${root}/dist/sizes.md`);
     },
   };
   return [formsTold('../'), place];

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { relative } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
+import type { UserConfig } from 'vite';
 
 const [byGzip, byBrotli] = [promisify(gzip), promisify(brotliCompress)];
 
@@ -26,3 +27,9 @@ export async function writeSizes(folder: string, table: string): Promise<void> {
   const rows = await Promise.all(files.map(row));
   writeFileSync(table, ['# Sizes in bytes', '', 'Brotli has quality 11 for the site, and 5 for the large embeddable files and the Python runtime. The SCORM packages are not compressed again.', '', '| file | raw | gzip | brotli |', '|---|--:|--:|--:|', ...rows, ''].join('\n'));
 }
+
+/** A build that bundles nothing, and measures the finished site. Site generators compile any Markdown in a site, so the table is beside it. */
+export const sizes = (root: string): UserConfig => ({
+  plugins: [{ name: 'sizes', resolveId: (id) => id, load: () => '', closeBundle: () => writeSizes(`${root}/dist/site`, `${root}/dist/sizes.md`) }],
+  build: { write: false, rollupOptions: { input: 'virtual:nothing' } },
+});

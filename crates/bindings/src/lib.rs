@@ -8,7 +8,7 @@
 //!
 //! - **A page loads only the modules that it needs.** A topic's lab and exercises usually share one. The lifecycle lab also has a
 //!   module without its exercises, because a first visit loads it.
-//! - **The three scheduling labs share one exercise page and module** (`schedule_levels`), so that a teacher has one list of
+//! - **The three scheduling labs share one exercise page and module** (`schedule_exercises`), so that a teacher has one list of
 //!   completion codes. It is smaller than three separate ones. It omits the matrices, which only the labs' own pages show.
 //! - **Message bodies and exports are passed as bytes.** JavaScript does not parse them, because it would round an integer such
 //!   as 9007199254740993.

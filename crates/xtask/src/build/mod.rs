@@ -15,7 +15,7 @@ use crate::install::python;
 use crate::process::{npm, npm_tool, output, program, run, run_quietly};
 use crate::progress::{reporting_steps, step};
 use crate::testing::suites;
-use crate::{root, say, target};
+use crate::{concurrently, root, say, target};
 use stamp::Stamp;
 use std::path::Path;
 use std::process::Command;
@@ -65,7 +65,7 @@ pub(crate) fn full() -> Outcome {
         bundle_site()?;
         say("the site is ready");
         println!("{SITE_SUMMARY}");
-        modules::for_cli()?;
+        concurrently(&modules::for_cli, &measure_site)?;
         bundle_package()
     })?;
     say(PACKAGE_SUMMARY);
@@ -106,7 +106,7 @@ pub(crate) fn for_page_tests() -> Outcome {
 /// Builds the site and the npm archive from wasm modules that are already built.
 pub(crate) fn site_and_archive() -> Outcome {
     bundle_site()?;
-    bundle_package()?;
+    concurrently(&bundle_package, &measure_site)?;
     npm_archive(&target().join("pack"))
 }
 
@@ -160,14 +160,22 @@ fn bundle_site() -> Outcome {
     std::fs::write(&manifest, r#"{"type":"module"}"#).map_err(|error| Failure::io(&manifest, &error))?;
     bundle_forms()?;
     let (dist, stamp) = (root().join("dist"), stamp_of_sources(PAGE)?);
-    // The build writes `sizes.md` last, so that file marks a complete build.
-    if stamp.is_fresh(&dist.join("sizes.md")) {
+    if stamp.is_fresh(&dist.join("site/index.html")) {
         return Ok(());
     }
+    Stamp::forget(PAGE);
     remove_folder(&dist)?;
     bundle("the site", &mut npm_tool("vite", &["build"]))?;
     stamp.remember();
     Ok(())
+}
+
+/// Writes `dist/sizes.md`, unless the site is unchanged. It compresses every file, which nobody who wants the site should wait for.
+fn measure_site() -> Outcome {
+    if root().join("dist/sizes.md").exists() {
+        return Ok(());
+    }
+    bundle("the table of sizes", &mut npm_tool("vite", &["build", "--mode", "sizes"]))
 }
 
 /// Bundles the npm package from wasm modules that are already built.
