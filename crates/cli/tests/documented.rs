@@ -74,27 +74,27 @@ const TABLE: &[(&str, Expected)] = &[
         Plan(1, "held[].number held[].message_id held[].operation_id held[].source held[].sha256 held[].cause"),
     ),
     // docs/config.md and docs/reference/config.md
-    ("config settings/01-orders-well-made.tf", Status(0)),
-    ("config settings/02-runner-deregister.tf", Status(1)),
-    ("config settings/02-runner-deregister.tf --diff --unsafe-fixes", Status(1)),
-    ("config settings/01-orders-well-made.tf cli/unparsable", Status(1)),
-    ("config settings/01-orders-well-made.tf cli/unparsable --exclude main.tf", Status(0)),
+    ("config config/01-orders-well-made.tf", Status(0)),
+    ("config config/02-runner-deregister.tf", Status(1)),
+    ("config config/02-runner-deregister.tf --diff --unsafe-fixes", Status(1)),
+    ("config config/01-orders-well-made.tf cli/unparsable", Status(1)),
+    ("config config/01-orders-well-made.tf cli/unparsable --exclude main.tf", Status(0)),
     ("config no-such-file", Error("cannot_read")),
     ("config -", Error("refused")),
-    ("config settings/02-runner-deregister.tf --write-baseline cli", Error("cannot_write")),
+    ("config config/02-runner-deregister.tf --write-baseline cli", Error("cannot_write")),
     (
-        "config settings/02-runner-deregister.tf --csv",
+        "config config/02-runner-deregister.tf --csv",
         Csv(1, "queue harm code what from line new fix_file severity file finding_line"),
     ),
     (
-        "config settings/16-retried-for-fourteen-days.tf settings/cases/if-event-source --json",
+        "config config/16-retried-for-fourteen-days.tf config/cases/if-event-source --json",
         Json(
             1,
             "version files errors warnings summary queues[].diagnostics[].fix.risk
              queues[].questions[].id queues[].questions[].answer_id queues[].caveats[].id queues[].caveats[].subject",
         ),
     ),
-    ("config settings/cases/redis-eviction --json", Json(0, "caveats[].id caveats[].subject")),
+    ("config config/cases/redis-eviction --json", Json(0, "caveats[].id caveats[].subject")),
     // docs/reference/cron.md
     ("cron cli/jobs.cron --zone UTC --week 2026-03-09", Status(0)),
     ("cron cli/jobs.cron --zone UTC --week 2026-03-09 --bound 1", Status(1)),

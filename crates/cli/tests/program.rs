@@ -64,7 +64,7 @@ fn the_exact_bytes_and_the_command_come_out_of_a_pipe() {
         r#"{"operation_id":"pay-7f31","schema":"payment.v2","account":9007199254740993,"amount":"120.50"}"#
     );
     let (_, command) = dlq_lab(&["triage", "-", "--command", "--terms", &terms], &export);
-    assert!(command.contains("aws sqs send-message") && command.contains("'body.bin'"), "{command}");
+    assert!(command.contains("aws sqs send-message") && command.contains(" body.bin >"), "{command}");
     // A flag on the command line takes precedence over the terms file.
     let (held, json) = dlq_lab(&["triage", "--json", "--approved=no", "--terms", &terms], &export);
     let known: serde_json::Value = serde_json::from_str(&json).unwrap();

@@ -25,7 +25,7 @@ fn a_version_1_baseline_suppresses_its_finding() {
 
 #[test]
 fn each_key_of_a_version_1_config_file_acts_like_its_flag() {
-    let line = "config settings/07-pipeline-one-day.tf settings/13-answer-not-asked-for.tf";
+    let line = "config config/07-pipeline-one-day.tf config/13-answer-not-asked-for.tf";
     let flags = ["--ignore=batch_repeats", "--fail-on=error", "--unread=48h", "--answer=longest_run=15m"];
     let with_file = run(&format!("{line} --config stored/config-file/1/dlq-lab.toml"));
     assert_eq!(with_file, run(&format!("{line} {}", flags.join(" "))));

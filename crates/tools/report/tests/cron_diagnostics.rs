@@ -25,7 +25,7 @@ fn codes_and_sentences_match() {
             r"Diagnostic::(?:error\(|warning\(|note\(|new\(severity, )|(?:FieldError|Finding)Code::\w+ => ",
         ),
         ("field", r"Field::\w+ => "),
-        ("fix", r"MendCode::\w+ => "),
+        ("fix", r"FixCode::\w+ => "),
     ] {
         let pattern = Regex::new(&format!(r#"(?:{prefix})"(\w+)""#)).unwrap();
         let codes = pattern.captures_iter(&source).map(|found| found[1].to_owned());

@@ -141,7 +141,7 @@ fn other_systems_get_their_own_command_and_a_ledger_row() {
     let (plan, files) = plan_of(&[kafka], &options());
     assert_eq!(column(&plan["messages"], "broker"), json!([null]));
     let commands = &files["commands.md"];
-    for expected in ["kcat", "'bodies/000001.bin'", "2026-03-17T09:00:00Z"] {
+    for expected in ["kcat", " bodies/000001.bin", "2026-03-17T09:00:00Z"] {
         assert!(commands.contains(expected), "{commands}");
     }
     let row = commands.lines().skip_while(|line| *line != "```csv").nth(1).unwrap();

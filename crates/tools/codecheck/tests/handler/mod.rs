@@ -60,14 +60,14 @@ fn broken_handlers_get_a_shortest_run_for_each_kind_of_fault() {
     node.expect(
         Provider,
         "await broker.ack(); await payments.refund(body);",
-        &["Lost [TimeoutDone] 2", "Lost [Crash] 3", "Duplicated [LeaseExpired] 7"],
+        &["Lost [TimeoutDone] 2", "Lost [Crash] 3", "Duplicated [VisibilityTimeoutExpired] 7"],
     );
     node.expect(
         Provider,
         "await payments.refund(body); await broker.ack();",
         &["Duplicated [TimeoutDone] 4"],
     );
-    node.expect(Provider, "if (!(await db.get(id))) { await payments.refund(body); await db.put(id, true); } await broker.ack();", &["Duplicated [TimeoutDone] 6", "Duplicated [LeaseExpired] 7"]);
+    node.expect(Provider, "if (!(await db.get(id))) { await payments.refund(body); await db.put(id, true); } await broker.ack();", &["Duplicated [TimeoutDone] 6", "Duplicated [VisibilityTimeoutExpired] 7"]);
     node.expect(
         Wallet,
         "if (await db.insert(id, true)) await db.add('balance:' + body.account, body.amount); await broker.ack();",
@@ -79,7 +79,7 @@ fn broken_handlers_get_a_shortest_run_for_each_kind_of_fault() {
            if (!(await tx.get(id))) { await tx.add('balance:' + body.account, body.amount); await tx.put(id, true); }
          });
          await broker.ack();",
-        &["Duplicated [LeaseExpired] 13"],
+        &["Duplicated [VisibilityTimeoutExpired] 13"],
     );
     node.expect(
         Provider,
@@ -226,9 +226,9 @@ fn each_starter_fails_and_each_solution_passes() {
     let mut node = Node::start();
     let lessons = [
         "Lost [Crash] 3",
-        "Duplicated [LeaseExpired] 7",
+        "Duplicated [VisibilityTimeoutExpired] 7",
         "Duplicated [TimeoutDone, KeysExpired] 5",
-        "Duplicated [LeaseExpired] 13",
+        "Duplicated [VisibilityTimeoutExpired] 13",
         "Deadlock [] 10",
         "Duplicated [LatePayment] 7",
     ];

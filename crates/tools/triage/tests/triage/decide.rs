@@ -385,7 +385,7 @@ fn exported_values_cannot_escape_their_quotes_in_a_command() {
         ("customer-88", r#""MessageGroupId":"customer-88""#),
         ("file:///etc/hostname", r#""MessageGroupId":"file:///etc/hostname""#),
         ("-a1", r#""MessageGroupId":"-a1""#),
-        (r#"a"'\(b)"#, r#"\"MessageGroupId\":\"a\\\"'\\\\(b)\""#),
+        (r#"a"'\(b)"#, r#""MessageGroupId":"a'"\\\"'\\\\(b)\"}""#),
     ] {
         assert!(grouped(group).is_some_and(|command| command.contains(sent)), "{group}");
     }
