@@ -53,7 +53,7 @@ test('every link and download of the five sections works on the development serv
 
 test('a page waits for its own module, and only a later compilation reloads a page in use', async ({ page, context, server }) => {
   const { origin, modules, setStatus } = server;
-  setStatus({ delivery: 'compiling', dead_letter: 'compiling' });
+  setStatus({ delivery: 'compiling', triage: 'compiling' });
   renameSync(`${modules}/delivery.js`, `${modules}/delivery.draft`);
   await page.goto(origin);
   await whole(page);
@@ -62,10 +62,10 @@ test('a page waits for its own module, and only a later compilation reloads a pa
   const waiting = await context.newPage();
   await waiting.goto(`${origin}/delivery.html?lang=en#two-workers`);
   await expect(waiting.locator('h1')).toHaveText([th.compiling.title, en.compiling.title]);
-  setStatus({ delivery: 'failed', dead_letter: 'failed' });
+  setStatus({ delivery: 'failed', triage: 'failed' });
   await expect(waiting.locator('h1')).toHaveText([th.failed.title, en.failed.title]);
   renameSync(`${modules}/delivery.draft`, `${modules}/delivery.js`);
-  setStatus({ dead_letter: 'compiling' });
+  setStatus({ triage: 'compiling' });
   await whole(waiting);
   await expect(waiting.locator('h1')).toContainText('Two workers');
   expect(await page.evaluate('window.isPlaying')).toBe(true);
