@@ -72,7 +72,7 @@ export async function walkStop(
   const answers = [...given];
   const effort: Effort = { words: 0, clicks: 0, answerSeconds: answers.reduce((sum, { seconds }) => sum + seconds, 0), questions: [] };
   const seen = new Set<string>();
-  for (let action: string | undefined = ''; action !== 'next-page'; ) {
+  for (let action: string | undefined = ''; action !== 'next-page';) {
     await whole(page);
     // The finish takes the review's place.
     if (stop.id === 'end' && (await page.locator('main.ending').count()) > 0) break;

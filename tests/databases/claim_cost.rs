@@ -30,7 +30,7 @@ fn claim(postgres: &mut Postgres, index: Index, select: &str) -> Option<String> 
     let ids = postgres.query_admin(select);
     let list = format!("'{{{}}}'", ids.join(","));
     postgres.query_admin(&index.claim().replace(":ids", &list));
-    Some(list).filter(|_| !ids.is_empty())
+    (!ids.is_empty()).then_some(list)
 }
 
 /// The number of rows that each claim visits (returned plus filtered out), until every timer is claimed.

@@ -110,7 +110,7 @@ fn timers() -> String {
         for (faults, found) in cells.chain([("all at once, twice".into(), timers::every_run(&variant, all))])
         {
             let runs: Vec<String> = found.runs.iter().map(summary).collect();
-            let waits = found.waits.map(|run| format!(" waits{}", run.length)).unwrap_or_default();
+            let waits = found.waits.map_or_default(|run| format!(" waits{}", run.length));
             writeln!(text, "  {faults}: {}{waits}; {} states", runs.join(" "), found.states).unwrap();
         }
     }
@@ -132,7 +132,7 @@ fn workflow() -> String {
         for workflow::Cell { turn: faults, found, tally } in workflow::cells(&variant) {
             let workflow::Tally { done_once, compensated, stuck, half_done, doubled } = tally;
             let runs: Vec<String> = found.runs.iter().map(summary).collect();
-            let twice = found.paid_twice.map(|run| format!(" paid twice {}", run.length)).unwrap_or_default();
+            let twice = found.paid_twice.map_or_default(|run| format!(" paid twice {}", run.length));
             writeln!(
                 text,
                 "  {faults:?}: {}{twice}; of the runs {done_once} done, {compensated} compensated, {stuck} stuck, \

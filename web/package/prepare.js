@@ -29,9 +29,9 @@ function fail(what) {
   console.error(`
 dlq-lab: ${what}
 Installed from a git address, this package is built from its sources. That needs
-  - Rust 1.95 or later: https://rustup.rs
+  - Rust 1.100 or later: https://rustup.rs
   - its target for WebAssembly: rustup target add wasm32-unknown-unknown
-  - Node.js 20.19 or later
+  - Node.js 26 or later
 The rest, wasm-bindgen too, comes from crates.io and the npm registry.
 An archive made by \`npm pack\` in a checkout needs none of these.`);
   process.exit(1);

@@ -8,12 +8,12 @@ inputs:
 runs:
   using: composite
   steps:
-    - run: rustup toolchain install 1.95.0 --profile minimal --component clippy,rustfmt && rustup default 1.95.0
+    - run: rustup toolchain install 1.100.1 --profile minimal --component clippy,rustfmt && rustup default 1.100.1
       shell: bash
     - uses: Swatinem/rust-cache@v2
       with:
         key: ${{ inputs.cache-key }}
     - uses: actions/setup-node@v4
       with:
-        node-version: 20
+        node-version: 26
         cache: npm

@@ -169,7 +169,7 @@ impl FlowLab {
     /// # Errors
     /// As [`FlowLab::run`].
     pub fn partition(&self, world: u32, partition: u32) -> Result<Vec<u32>, Error> {
-        Ok(self.simulation(world)?.unread(partition as usize).map(<[u32]>::to_vec).unwrap_or_default())
+        Ok(self.simulation(world)?.unread(partition as usize).map_or_default(<[u32]>::to_vec))
     }
 
     /// Returns how an alarm would have behaved in each simulation so far. The threshold is an age in milliseconds with `is_age`,

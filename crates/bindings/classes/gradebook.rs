@@ -66,6 +66,6 @@ impl ClassGradebook {
     /// # Errors
     /// Only if JavaScript cannot allocate the result.
     pub fn details(&self) -> Result<JsValue, Error> {
-        to_js(&self.0.as_ref().map(Gradebook::details).unwrap_or_default())
+        to_js(&self.0.as_ref().map_or_default(Gradebook::details))
     }
 }

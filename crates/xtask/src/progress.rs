@@ -46,7 +46,7 @@ impl Progress {
     }
 
     fn line(&self, elapsed: Duration) -> String {
-        let running = self.0.lock().map(|names| names.join(", ")).unwrap_or_default();
+        let running = self.0.lock().map_or_default(|names| names.join(", "));
         let label = if running.is_empty() { "" } else { "; running: " };
         format!("{}:{:02} elapsed{label}{running}", elapsed.as_secs() / 60, elapsed.as_secs() % 60)
     }

@@ -77,15 +77,13 @@ test('TypeScript runs in another exercise, and other languages are told what run
   }
 });
 
-test('the CLI runs TypeScript on Node.js 22, and names that version on one that cannot', async () => {
-  const node = process.env['NODE_22'];
-  test.skip(!node, 'Run `cargo xtask setup`.');
+test('the CLI runs TypeScript, and names the version that it needs on a Node.js that cannot', async () => {
   const cwd = test.info().outputPath();
   mkdirSync(cwd, { recursive: true });
   const files = { 'a.ts': TYPED_SQL, 'ack-order.js': TYPED_HANDLER, 'b.ts': WRONG_SQL, 'inbox.ts': BROKEN_TYPES };
   for (const [name, source] of Object.entries(files)) writeFileSync(join(cwd, name), source);
   const run = (options: { env?: NodeJS.ProcessEnv }) => {
-    const flags = ['check', '--trust', '--json', '--timeout=120', `--interpreter=${node}`];
+    const flags = ['check', '--trust', '--json', '--timeout=120', `--interpreter=${process.execPath}`];
     return JSON.parse(nativeCli([...flags, ...Object.keys(files)], { cwd, ...options }).stdout).files;
   };
   const passes = { language: 'javascript', verdict: 'passes' };

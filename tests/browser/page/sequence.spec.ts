@@ -160,7 +160,7 @@ for (const [language, window] of [
         else await page.locator('[data-action=check]').click();
         const runs = page.locator('.runs select');
         await expect(runs).toBeVisible();
-        for (let index = await runs.locator('option').count(); index-- > 0; ) {
+        for (let index = await runs.locator('option').count(); index-- > 0;) {
           await runs.selectOption({ index });
           await expectLegible(page, `${file}, run ${index}`);
         }

@@ -62,7 +62,7 @@ pub(super) fn lifecycle_message(link: &str) -> Result<String, LinkFault> {
     let (session, _) = opened(Lifecycle::course(), link)?;
     let world = session.state();
     let supported: Vec<_> = world.supported.versions().map(|version| version.to_string()).collect();
-    let side_effect = session.label().map(|name| format!("; side effect {name}")).unwrap_or_default();
+    let side_effect = session.label().map_or_default(|name| format!("; side effect {name}"));
     Ok(format!(
         "id {}; body {}; created {}; supports {}{side_effect}",
         world.record.operation_id.as_str(),
@@ -76,7 +76,7 @@ pub(super) fn lifecycle_message(link: &str) -> Result<String, LinkFault> {
 pub(super) fn lifecycle_in_3d(address: &str) -> Result<String, LinkFault> {
     let (session, _) = opened(Lifecycle::course(), fragment(address))?;
     let WallsScreen { ending, state, hold, .. } = WallsSession::screen(&session, None);
-    let reason = hold.map(|hold| format!(" {}", hold.reason.code())).unwrap_or_default();
+    let reason = hold.map_or_default(|hold| format!(" {}", hold.reason.code()));
     Ok(format!("{} {}{reason}", code(ending), state.code()))
 }
 

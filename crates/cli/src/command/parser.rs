@@ -144,7 +144,7 @@ pub(super) fn format_name(format: Format) -> String {
 
 /// Gives a clap error a stable code and a message in each language.
 fn translate(error: &clap::Error, first: Option<&String>) -> Error {
-    let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
+    let context = |kind| error.get(kind).map_or_default(ToString::to_string);
     let (argument, value) = (context(ContextKind::InvalidArg), context(ContextKind::InvalidValue));
     let typed = [context(ContextKind::InvalidSubcommand), argument.clone()];
     // The only flag among them is triage's.

@@ -130,7 +130,7 @@ pub(crate) struct Claim {
 
 pub(crate) fn claim(text: &str) -> Claim {
     let payload = text.get(MARK.len()..).and_then(|it| it.split('.').next()).unwrap_or_default();
-    let quads = payload.as_bytes().chunks_exact(4).take(MAX_PAYLOAD / 3);
+    let quads = payload.as_bytes().as_chunks::<4>().0.iter().take(MAX_PAYLOAD / 3);
     let bytes = quads.map_while(|quad| Base64UrlUnpadded::decode_vec(str::from_utf8(quad).ok()?).ok());
     let text = String::from_utf8_lossy(&bytes.flatten().collect::<Vec<_>>()).into_owned();
     let mut fields = text.split_inclusive('\n').skip(1).filter(|field| field.ends_with('\n')).map(plain);

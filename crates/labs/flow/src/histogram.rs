@@ -34,7 +34,7 @@ impl Default for Histogram {
 
 #[expect(clippy::cast_possible_truncation, reason = "at most 64 doublings of 64 columns")]
 fn column(length: u64) -> usize {
-    let doubling = (u64::BITS - length.leading_zeros()).saturating_sub(DIGITS + 1);
+    let doubling = length.bit_width().saturating_sub(DIGITS + 1);
     (doubling as usize) * WIDTH + (length >> doubling) as usize
 }
 

@@ -132,7 +132,9 @@ impl Picture {
     /// is held, and flag 2 that it jumps there.
     pub fn set_way(&mut self, spots: &[u8]) {
         self.way = spots
-            .chunks_exact(4)
+            .as_chunks::<4>()
+            .0
+            .iter()
             .map(|spot| {
                 let (passed, is_held) = (usize::from(spot[0]), spot[1] & 1 == 1);
                 let at =
@@ -145,9 +147,11 @@ impl Picture {
 
     /// Highlights cells. Each is four numbers: wall, row, lane, and 1 if the cell is part of the learner's prediction.
     pub fn set_marks(&mut self, marks: &[u8]) {
-        let mark =
-            |mark: &[u8]| Mark { cell: [mark[0], mark[1], mark[2]].map(usize::from), is_guess: mark[3] == 1 };
-        self.marks = marks.chunks_exact(4).map(mark).collect();
+        let mark = |mark: &[u8; 4]| Mark {
+            cell: [mark[0], mark[1], mark[2]].map(usize::from),
+            is_guess: mark[3] == 1,
+        };
+        self.marks = marks.as_chunks::<4>().0.iter().map(mark).collect();
     }
 
     /// Shows a bulk redrive instead of one message. The numbers are the total, the count that fails at the third wall, and the

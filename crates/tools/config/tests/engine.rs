@@ -307,11 +307,12 @@ fn unknown_values_are_sampled_alike_in_a_large_module() {
     };
     let text = (0..6).map(queue).collect::<String>() + &"#".repeat(21_000);
     let together = check("a.tf", &text, &Options::default());
-    for id in 0..6 {
+    assert_eq!(together.queues.len(), 6);
+    for (id, among_others) in together.queues.iter().enumerate() {
         let alone = check("a.tf", &queue(id), &Options::default());
         assert!(
             alone.queues[0].questions.iter().any(|it| it.missing.is_some() && !it.consequences.is_empty())
         );
-        assert_eq!(together.queues[id].questions, alone.queues[0].questions);
+        assert_eq!(among_others.questions, alone.queues[0].questions);
     }
 }

@@ -26,7 +26,7 @@ pub struct Excerpt {
 impl Excerpt {
     /// Lines and columns count from 1; columns are in characters.
     pub fn new(input: Input<'_>, line: Option<u32>, column: Option<u32>) -> Self {
-        let source = line.map(|_| decode(input.bytes).text).unwrap_or_default();
+        let source = line.map_or_default(|_| decode(input.bytes).text);
         let text = line.and_then(|line| source_lines(&source).nth((line as usize).checked_sub(1)?));
         Self::of_line(input.name, text.unwrap_or_default(), line, column)
     }

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::sync::LazyLock;
 
-/// The version in crates/xtask/package.json.
+/// The version in crates/xtask/package.json. It is the newest that both npm and conda-forge have.
 const PACKAGE: &str = "binaryen=121";
 const PREFIX: &str = "binaryen";
 

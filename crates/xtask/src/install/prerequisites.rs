@@ -3,10 +3,10 @@
 use crate::build::wasm_opt;
 use crate::failure::{Failure, Outcome};
 use crate::install::browsers::{self, Chromium};
-use crate::install::{conda, python, setup, system_packages};
+use crate::install::{python, setup, system_packages};
 use crate::process::{find, is_ci, program};
+use crate::say;
 use crate::testing::brokers;
-use crate::{say, target};
 use std::path::{Path, PathBuf};
 
 /// A program that is optional on a developer's machine and required in CI.
@@ -23,7 +23,7 @@ impl Prerequisite {
     }
 }
 
-const ALL: [Prerequisite; 12] = [
+const ALL: [Prerequisite; 11] = [
     Prerequisite::new("Chromium", &["chromium"], || browsers::full_browsers().next().is_some()),
     Prerequisite::new("chromedriver", &["chromium-driver"], || browsers::chromedriver().is_some()),
     Prerequisite::new("Firefox", &["firefox-esr"], || browsers::firefox().is_some()),
@@ -35,16 +35,7 @@ const ALL: [Prerequisite; 12] = [
     Prerequisite::new("moto", &[], python::is_installed),
     Prerequisite::new("MkDocs Material", &[], || python::mkdocs().is_some()),
     Prerequisite::new("RabbitMQ 4", &[], || brokers::rabbitmq().is_some()),
-    Prerequisite::new("Node.js 22", &[], || node_22().is_some()),
 ];
-
-/// One test needs a Node.js that removes TypeScript's types. Everything else uses the one on the PATH.
-const NODE_PACKAGE: &str = "nodejs=22";
-const NODE_PREFIX: &str = "node-22";
-
-pub(crate) fn node_22() -> Option<PathBuf> {
-    Some(target().join(NODE_PREFIX).join("bin/node")).filter(|it| it.is_file())
-}
 
 fn missing() -> Vec<&'static Prerequisite> {
     ALL.iter().filter(|it| !(it.is_installed)()).collect()
@@ -57,7 +48,7 @@ pub(crate) fn install() -> Outcome {
     say("setup installs what is missing of the following");
     println!("  with rustup: the WebAssembly target\n  into node_modules: the locked npm packages");
     println!(
-        "  into the target directory: the pinned Python packages, and RabbitMQ, Binaryen and Node.js 22 if micromamba is on the PATH"
+        "  into the target directory: the pinned Python packages, and RabbitMQ and Binaryen if micromamba is on the PATH"
     );
     if can_install {
         let shell = find(browsers::SHELL).is_none().then_some(browsers::SHELL);
@@ -77,7 +68,6 @@ pub(crate) fn install() -> Outcome {
     Chromium::find_or_install();
     python::install()?;
     brokers::install_rabbitmq()?;
-    conda::install(NODE_PREFIX, NODE_PACKAGE, "Check that conda-forge is reachable.")?;
     wasm_opt::install();
     print!("{}", skipped()?);
     Ok(())

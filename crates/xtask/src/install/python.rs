@@ -17,7 +17,7 @@ const CONSTRAINTS: &str = "tests/redrive/constraints.txt";
 const CONFIG: &str = "tests/redrive/pyproject.toml";
 
 /// Installs the requirements several times faster than pip.
-const UV: &str = "uv==0.13.15";
+const UV: &str = "uv==0.14.1";
 
 /// Scripts that predate the lints.
 const EXEMPT: [&str; 8] = [

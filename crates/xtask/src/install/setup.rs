@@ -67,7 +67,7 @@ fn is_newer(file: &Path, other: &Path) -> bool {
 
 /// Checks that npm and a recent enough Node.js are installed.
 pub(crate) fn node() -> Outcome {
-    let install = "Install Node.js 20.19 or later, with npm.";
+    let install = "Install Node.js 26 or later, with npm.";
     if find("node").is_none() || find("npm").is_none() {
         return Err(Failure::new("Node.js or npm is missing", install));
     }
@@ -76,10 +76,10 @@ pub(crate) fn node() -> Outcome {
     if is_recent(version) { Ok(()) } else { Err(Failure::new(format!("Node.js is {version}"), install)) }
 }
 
-/// Whether a version such as `v20.19.0` is at least 20.19.
+/// Whether a version such as `v26.1.0` is at least 26.
 fn is_recent(version: &str) -> bool {
-    let mut parts = version.trim_start_matches('v').split('.').map_while(|part| part.parse::<u32>().ok());
-    (parts.next().unwrap_or(0), parts.next().unwrap_or(0)) >= (20, 19)
+    let major = version.trim_start_matches('v').split('.').next().unwrap_or_default();
+    major.parse::<u32>().is_ok_and(|major| major >= 26)
 }
 
 #[cfg(test)]
@@ -87,9 +87,9 @@ mod tests {
     use super::is_recent;
 
     #[test]
-    fn node_must_be_20_19_or_later() {
+    fn node_must_be_26_or_later() {
         for (version, recent) in
-            [("v20.19.0", true), ("v20.18.3", false), ("v18.20.0", false), ("v22.1.0", true), ("", false)]
+            [("v26.0.0", true), ("v25.9.0", false), ("v8.30.0", false), ("v27.1.0", true), ("", false)]
         {
             assert_eq!(is_recent(version), recent, "{version}");
         }

@@ -5,7 +5,7 @@ use crate::ci::scope::{self, Scope};
 use crate::ci::{gate, rerun, specs};
 use crate::failure::{self, Failure, Outcome};
 use crate::install::browsers::{self, Chromium};
-use crate::install::{prerequisites, python};
+use crate::install::python;
 use crate::process::{is_ci, npm_tool, output, run};
 use crate::testing::durations;
 use crate::testing::test::READ;
@@ -35,7 +35,6 @@ pub(crate) fn command(chromium: &Chromium, project: &str) -> Outcome<Command> {
         ("FIREFOX", browsers::firefox()),
         ("WEBKIT", browsers::webkit()),
         ("MKDOCS", python::mkdocs()),
-        ("NODE_22", prerequisites::node_22()),
     ];
     for (name, path) in paths {
         match path {

@@ -11,11 +11,7 @@ pub(super) fn patches_schedule(path: &str, context: &Context<'_>) -> bool {
         return false;
     }
     let read = |path: &str| {
-        context
-            .host
-            .read(Some(path), MIB)
-            .map(|it| scanner::decode(&it).text.into_owned())
-            .unwrap_or_default()
+        context.host.read(Some(path), MIB).map_or_default(|it| scanner::decode(&it).text.into_owned())
     };
     let names_schedule = |text: &str| {
         code_lines(text).any(|line| {

@@ -77,7 +77,7 @@ impl<'a> Triage<'a> {
         let mut paths = Vec::new();
         if is_for_operation {
             paths.extend(self.options.joins.iter().flat_map(|it| it.matching_paths(&self.analysis)));
-            let offered = self.analysis.message(0).map(|it| it.message.operations).unwrap_or_default();
+            let offered = self.analysis.message(0).map_or_default(|it| it.message.operations);
             let changes_on_redrive = |path: &String| {
                 offered.iter().any(|it| it.path == *path && it.warning == Some(Doubt::ChangesOnRedrive))
             };

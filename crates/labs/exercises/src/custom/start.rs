@@ -67,7 +67,7 @@ fn resolve_start(level: &Level) -> Checked<(Lifecycle, String)> {
     if level.kind == Kind::Rules && !(is_course && subject.is_none() && body.is_none() && steps.is_empty()) {
         return Err(ExerciseError::new("start", "unsupported", "kind"));
     }
-    let options = subject.map(|_| String::from(AGENT_OPTION)).unwrap_or_default();
+    let options = subject.map_or_default(|_| String::from(AGENT_OPTION));
     let link = Session::new(lab.clone()).link(&options);
     let home = with_steps(&link.map_err(|_| ExerciseError::new("start.body", "too_large", "5 KiB"))?, steps);
     if level.begun().is_err() || open(&home).is_none() {

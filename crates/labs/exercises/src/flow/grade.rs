@@ -98,7 +98,7 @@ impl Level {
     pub fn grade(&self, submission: &Submission) -> Grade {
         let Assessment { passed, goals, used, outside, distractor, replay } = self.assess(submission);
         let measured = |replay: Replay| self.goal.iter().map(|goal| replay.measured(goal)).collect();
-        let measured = replay.map(measured).unwrap_or_default();
+        let measured = replay.map_or_default(measured);
         Grade { passed, goals, measured, used, outside, distractor }
     }
 

@@ -97,7 +97,7 @@ impl Class<'_> {
                 has_unknown_owner |= clues.is_empty();
                 for clue in clues {
                     // Each student is flagged once, however many lines point to them.
-                    for student in suspects.get_mut(&clue).map(std::mem::take).unwrap_or_default() {
+                    for student in suspects.get_mut(&clue).map_or_default(std::mem::take) {
                         students[student].is_in_doubt = true;
                     }
                 }

@@ -229,7 +229,7 @@ impl Gradebook {
         let mut rows = Vec::new();
         for (submission, owner) in self.submissions.iter().zip(&self.owners) {
             let identity = owner.map(|owner| &self.students[owner].identity);
-            let name = identity.map(Identity::label).unwrap_or_default();
+            let name = identity.map_or_default(Identity::label);
             let row = |line, level: &str, (verdict, used), code: &str| Row {
                 line,
                 name: name.clone(),

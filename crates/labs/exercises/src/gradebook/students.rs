@@ -123,7 +123,7 @@ pub(super) fn group(submissions: &[Submission]) -> (Vec<Student>, Vec<Option<usi
     let mut rows: Vec<_> = keyed.collect();
     rows.sort_by_key(|(best, _, identity)| (best.rank(), identity.name.is_empty()));
     for (best, row, identity) in rows {
-        let known = index.get(&best).map(|it| matching(&best, identity, it, &students)).unwrap_or_default();
+        let known = index.get(&best).map_or_default(|it| matching(&best, identity, it, &students));
         let owner = match known[..] {
             [student] => student,
             [] => {

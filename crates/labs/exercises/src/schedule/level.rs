@@ -77,7 +77,7 @@ pub struct Level {
 /// Builds a submission from a link's actions up to the current position. `name` extracts the variant's name from the link's rules.
 fn done<M: Linked>(link: &str, name: impl Fn(&M::Rules) -> &'static str) -> Option<Submission> {
     let Link { actions, rules, .. } = steps::read_link_to_position::<M>(link)?;
-    let said = rules.as_ref().map(name).unwrap_or_default().to_owned();
+    let said = rules.as_ref().map_or_default(name).to_owned();
     Some(Submission { steps: steps::write::<M>(&actions)?, said })
 }
 

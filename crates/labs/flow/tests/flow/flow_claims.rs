@@ -393,7 +393,7 @@ fn skipping_expired_messages_drains_the_backlog_sooner() {
     for seed in SEEDS {
         let (guarded, all) = (guarded.run(seed), all.run(seed));
         assert!(guarded.census.expired > 20_000 && all.census.expired == 0);
-        assert!(guarded.census.lost + all.census.lost == 0);
+        assert_eq!(guarded.census.lost + all.census.lost, 0);
         let (sooner, later) = (guarded.totals.drained.unwrap(), all.totals.drained.unwrap());
         assert!(sooner + 3_600_000 < later, "{sooner} {later}");
     }

@@ -145,7 +145,7 @@ impl Run {
             criteria: world.criteria(),
             stopped_in_time: world.stopped_in_time(),
             replay: self.practice_link(0),
-            causes: second_chance.as_ref().map(|chance| self.causes(chance)).unwrap_or_default(),
+            causes: second_chance.as_ref().map_or_default(|chance| self.causes(chance)),
             tolerated: self.tolerated_mistakes(),
             second_chance,
             score: world.score(),

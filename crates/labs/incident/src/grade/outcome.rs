@@ -161,14 +161,14 @@ impl World {
         let kind = if self.is_missed(operation) {
             // A spent budget or an expired TTL has its own mark.
             let is_explained = self.operations[operation].redrives > 0 || self.is_expired(operation);
-            Some(FindingKind::HeldRecoverable).filter(|_| !is_explained)?
+            (!is_explained).then_some(FindingKind::HeldRecoverable)?
         } else if is_wanted && !self.scenario.is_knowable(operation) {
             FindingKind::HeldUnknowable
         } else if !is_wanted {
             let cause = Cause { basis: self.database_basis(operation), ..cause };
             return Some(Mark { operation, kind: FindingKind::HeldFinished, cause });
         } else {
-            Some(FindingKind::HeldFinished).filter(|_| self.effects(operation) > 0)?
+            (self.effects(operation) > 0).then_some(FindingKind::HeldFinished)?
         };
         Some(Mark { operation, kind, cause })
     }

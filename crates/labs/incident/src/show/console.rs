@@ -170,9 +170,9 @@ impl Console<'_> {
             kind: count(scenario.cohort(message).kind),
             error: words.errors[world.records[message].error],
             provider,
-            provider_text: provider.map(|answer| scenario.provider_word(message, answer)).unwrap_or_default(),
+            provider_text: provider.map_or_default(|answer| scenario.provider_word(message, answer)),
             database,
-            database_text: database.map(|status| scenario.database_word(message, status)).unwrap_or_default(),
+            database_text: database.map_or_default(|status| scenario.database_word(message, status)),
             segment: key.has(Field::Segment).then_some(words.segments[facts.segment]),
             is_repeat: key.has(Field::Repeat).then_some(facts.operation != message),
             messages: 0,
@@ -223,7 +223,7 @@ impl Console<'_> {
 
     /// The time of the earliest failure that is not a timeout.
     pub fn first_exception_at(self) -> String {
-        self.first_exception().map(|(time, _)| clock(time)).unwrap_or_default()
+        self.first_exception().map_or_default(|(time, _)| clock(time))
     }
 
     /// The time and the error of that failure.

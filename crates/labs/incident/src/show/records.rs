@@ -91,8 +91,7 @@ impl Scenario {
             if self.is_agent() { "THB" } else { self.vocabulary().segments[self.messages[message].segment] };
         self.amount(message)
             .filter(|_| moves_money(effect))
-            .map(|amount| format!("{amount} {currency}"))
-            .unwrap_or_default()
+            .map_or_default(|amount| format!("{amount} {currency}"))
     }
 
     pub(crate) fn customer(&self, message: usize) -> String {
@@ -106,7 +105,7 @@ impl Scenario {
             self.kind(message).name,
             self.operation_id(message),
             self.customer(message),
-            self.amount(message).map(|amount| format!(r#""amount": "{amount}", "#)).unwrap_or_default(),
+            self.amount(message).map_or_default(|amount| format!(r#""amount": "{amount}", "#)),
             words.segment_field,
             words.segments[facts.segment],
         )

@@ -112,7 +112,7 @@ impl Message {
         if world == HandlerWorld::Transfer {
             format!(r#"{{"transferId":"{id}","from":"{account}","to":"{other}","amount":{amount}}}"#)
         } else {
-            let reason = reason.map(|reason| format!(r#","reason":"{reason}""#)).unwrap_or_default();
+            let reason = reason.map_or_default(|reason| format!(r#","reason":"{reason}""#));
             format!(
                 r#"{{"refundId":"{id}","orderId":"{order}","account":"{account}","amount":{amount}{reason}}}"#
             )

@@ -24,7 +24,7 @@ impl<'a> Policies<'a> {
             let pattern = source.map_or(Pattern::Unsupported, |it| Pattern::new(it, regex));
             // Only a `Linear` pattern is indexed by its prefix, because any other may need a question for any name.
             let linear = source.filter(|_| matches!(pattern, Pattern::Linear(_)));
-            let prefix = linear.map(literal_prefix).unwrap_or_default();
+            let prefix = linear.map_or_default(literal_prefix);
             policies.prefix_lengths.insert(prefix.len());
             policies.by_prefix.entry(vhost(node)).or_default().entry(prefix).or_default().push(index);
             policies.names.insert(field(node, "name"));

@@ -107,7 +107,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     let (code, others): (Vec<&SourceFile>, Vec<_>) = files.iter().partition(|it| is_code(it));
     let programs: Vec<_> = code.iter().map(|it| program::read(it, Language::Jvm, context.sources)).collect();
     let sources = code.iter().zip(&programs).map(|(file, it)| Source::new(file, it, context.sources));
-    let source_set = files.first().map(|it| source_set(it)).unwrap_or_default();
+    let source_set = files.first().map_or_default(|it| source_set(it));
     let mut application = Application::new(&others, files.first().copied(), source_set, context);
     application.programs = sources.filter(Source::is_consumer).collect();
     application.has_unread_code = programs.iter().any(|it| it.error.is_some());

@@ -111,7 +111,7 @@ impl<'a> Property<'a> for Key<'_, 'a> {
     const IS_COPIED: bool = true;
 
     fn initial(&self, constructor: Call<'a>) -> Option<&'a Expr> {
-        let flat = constructor.arguments.chunks_exact(2).map(|it| (&it[0].value, &it[1].value));
+        let flat = constructor.arguments.as_chunks::<2>().0.iter().map(|it| (&it[0].value, &it[1].value));
         let pairs = constructor.arguments.iter().filter_map(|it| match Call::of(&it.value)? {
             pair if pair.is(&["to"]) => receiver(pair.callee).zip(pair.argument(0)),
             pair => pair.argument(0).zip(pair.argument(1)),
@@ -268,7 +268,7 @@ impl<'a> Source<'a> {
         let (mut choices, mut has_instance) = (Vec::new(), false);
         for factory in self.calls_of(FACTORY) {
             let mut values = instances.get(factory.whole);
-            let property = factory.argument(0).map(|it| maps.get(it)).unwrap_or_default();
+            let property = factory.argument(0).map_or_default(|it| maps.get(it));
             // The factory ignores the property if it is given an instance.
             has_instance |= values.is_set;
             if !values.is_set {

@@ -145,7 +145,7 @@ impl<'a> Indexer<'_, 'a> {
     }
 
     fn assignment(&mut self, whole: &'a Expr, operator: &str, target: &'a Expr, value: &'a Expr) {
-        self.bind(target, Some(value).filter(|_| self.source.implicit_receiver(target).is_none()));
+        self.bind(target, self.source.implicit_receiver(target).is_none().then_some(value));
         let (object, usage) = match &target.kind {
             // A field of the file's own class.
             ExprKind::Member(this, _)
@@ -260,7 +260,7 @@ impl<'s, 'a, P: Property<'a>> Lookup<'s, 'a, P> {
                 self.originals.insert(self.source.object(original).0);
                 self.nested(original, depth + 1)
             }
-            None => call.and_then(|it| self.property.initial(it)).map(Values::of).unwrap_or_default(),
+            None => call.and_then(|it| self.property.initial(it)).map_or_default(Values::of),
         };
         self.seen.extend(initial.possible.iter().map(|it| it.span.start));
         let values = self.changed(id, initial);

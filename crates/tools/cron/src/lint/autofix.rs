@@ -112,9 +112,8 @@ impl Crontab {
         if !is_data(line) || (is_taken(line) && !self.look_alike_lines.contains(&number)) {
             return None;
         }
-        let empty = || {
-            Some([line.trim_ascii_end(), b"\"\""].concat()).filter(|_| line.trim_ascii_end().ends_with(b"="))
-        };
+        let empty =
+            || line.trim_ascii_end().ends_with(b"=").then(|| [line.trim_ascii_end(), b"\"\""].concat());
         let plain = || std::str::from_utf8(line).ok().map(|line| look_alike::fix_schedule(line).into_bytes());
         let logged = || Some(line.trim_ascii_start().strip_prefix(b"-")?.to_vec());
         let taken = |line: Option<Vec<u8>>| line.filter(|line| is_taken(line));

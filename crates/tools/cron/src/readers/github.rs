@@ -29,7 +29,7 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     if !is_workflow {
         out.assume(schedule.offset, System::Github);
     }
-    let name = root.get("name").map(|name| name.text.clone()).unwrap_or_default();
+    let name = root.get("name").map_or_default(|name| name.text.clone());
     let mut settings = Settings { name, ..Settings::default() };
     if let Some(policy) = concurrency(root, out) {
         (settings.policy.concurrency, settings.policy.group) = (policy, Some(root.offset));

@@ -76,8 +76,7 @@ impl<'a, 'b> Descent<'a, 'b> {
         }
         for (at, job) in daily.iter().enumerate() {
             let by = |other: usize| {
-                Some(self.movers[other].placements.get(self.placements[other])?.by)
-                    .filter(|_| is_placed[other])
+                is_placed[other].then_some(self.movers[other].placements.get(self.placements[other])?.by)
             };
             let (from, to) = constraints.window(*job, by);
             let mover = &self.movers[*job];

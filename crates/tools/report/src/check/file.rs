@@ -178,7 +178,7 @@ impl FileResult {
             {
                 paragraphs.extend(text.sql_setting(&error.code, language));
             }
-            let task = self.task.map(|task| format!(" ({task})")).unwrap_or_default();
+            let task = self.task.map_or_default(|task| format!(" ({task})"));
             paragraphs.push(format!("{}{task}: {}\n", printable(&self.name), self.painted_verdict(options)));
         }
         paragraphs.join("\n\n")

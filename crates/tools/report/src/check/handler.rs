@@ -180,7 +180,7 @@ impl HandlerText {
 
     fn run(&self, steps: &[HandlerStep]) -> String {
         let mut table = Table::default();
-        let line = |line: Option<u32>| line.map(|it| format!("  ({})", self.line(it))).unwrap_or_default();
+        let line = |line: Option<u32>| line.map_or_default(|it| format!("  ({})", self.line(it)));
         let call = |name: &str, args: &str| match name {
             "sql" => self.0.display(args),
             _ => format!("{name}({})", self.0.display(args)),
@@ -188,12 +188,11 @@ impl HandlerText {
         for (step, number) in steps.iter().zip(1..) {
             let actor = match (step.worker, step.service) {
                 (Some(worker), _) => self.message("worker", &[("number", &(worker + 1))]),
-                (None, service) => service.map(|it| self.describe("services", &it)).unwrap_or_default(),
+                (None, service) => service.map_or_default(|it| self.describe("services", &it)),
             };
             let event = match &step.event {
                 HandlerEvent::Call { name, args, result, line: at } => {
-                    let result =
-                        result.as_ref().map(|it| format!("  →  {}", self.0.display(it))).unwrap_or_default();
+                    let result = result.as_ref().map_or_default(|it| format!("  →  {}", self.0.display(it)));
                     format!("{}{result}{}", call(name, args), line(*at))
                 }
                 HandlerEvent::Blocked { name, args, line: at } => {

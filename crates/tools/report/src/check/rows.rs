@@ -114,7 +114,7 @@ fn table(results: &[FileResult], options: Options) -> String {
     }));
     for result in results {
         let Reason { text, line, .. } = Reason::of(result, options);
-        let line = line.map(|line| format!(" ({})", HandlerText(options).line(line))).unwrap_or_default();
+        let line = line.map_or_default(|line| format!(" ({})", HandlerText(options).line(line)));
         table.row([
             &printable(&result.name),
             result.task.unwrap_or("-"),
@@ -144,7 +144,7 @@ fn csv(results: &[FileResult], options: Options, output: &mut dyn Write) -> io::
             code(&result.language),
             code(&result.verdict()),
             reason.code,
-            reason.line.map(|line| line.to_string()).unwrap_or_default(),
+            reason.line.map_or_default(|line| line.to_string()),
             reason.text,
         ])?;
     }

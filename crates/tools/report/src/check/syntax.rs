@@ -83,7 +83,7 @@ impl Syntax {
             (Self::Python, StepAction::ReceiveCycle) => "demo.receive_cycle()".into(),
             (Self::Python, StepAction::Consume) => "demo.consume()".into(),
             (Self::Python, StepAction::Redrive { approved, remediation_fixed, body }) => {
-                let body = body.as_ref().map(|body| format!(", body={body}")).unwrap_or_default();
+                let body = body.as_ref().map_or_default(|body| format!(", body={body}"));
                 self.literal(&format!(
                     "demo.redrive(approved={approved}, remediation_fixed={remediation_fixed}{body})"
                 ))

@@ -71,7 +71,7 @@ impl Text<'_> {
         )];
         for (step, number) in run.steps.iter().zip(1..) {
             let answer = step.actual.as_ref().and_then(|actual| actual.answer.as_ref());
-            let answer = answer.map(|it| format!("  →  {}", self.options.display(it))).unwrap_or_default();
+            let answer = answer.map_or_default(|it| format!("  →  {}", self.options.display(it)));
             lines.push(format!("{number}. {}{answer}", printable(&self.syntax.step(step))));
             if !step.differences.is_empty() {
                 lines.extend(self.differences(step).to_string().lines().map(|line| format!("     {line}")));
@@ -134,8 +134,7 @@ impl Text<'_> {
             let result = options.paint(color, &words(&format!("results.{}", case.result), &[]));
             table.row([format!("  {result}"), printable(&case.name).into_owned()]);
             if !case.message.is_empty() {
-                let line =
-                    case.line.map(|it| format!("  ({})", HandlerText(options).line(it))).unwrap_or_default();
+                let line = case.line.map_or_default(|it| format!("  ({})", HandlerText(options).line(it)));
                 table.row([String::new(), format!("  {}{line}", options.display(&case.message))]);
             }
         }

@@ -247,8 +247,7 @@ pub(super) fn fix_title(fix: &Fix, language: Language) -> String {
             _,
         ) => "fix.unsafe",
     };
-    let risk =
-        fix.risk.map(|it| MESSAGES.format(language, &format!("fix_risks.{it}"), &[])).unwrap_or_default();
+    let risk = fix.risk.map_or_default(|it| MESSAGES.format(language, &format!("fix_risks.{it}"), &[]));
     MESSAGES.format(language, key, &[("risk", &risk)])
 }
 
@@ -260,7 +259,7 @@ pub(super) fn threshold(measure: Measure, language: Language) -> String {
         (measure.attempts, "threshold.attempts"),
     ];
     let key = keys.into_iter().find_map(|(value, key)| value.and(Some(key)));
-    key.map(|key| fill(MESSAGES.get(language, key), measure, language)).unwrap_or_default()
+    key.map_or_default(|key| fill(MESSAGES.get(language, key), measure, language))
 }
 
 pub(super) fn file_name(name: &str) -> String {
@@ -278,7 +277,7 @@ pub(super) fn id(value: impl Serialize) -> String {
 
 fn fill(template: &str, measure: Measure, language: Language) -> String {
     let [after, kept] =
-        [measure.after, measure.kept].map(|it| it.map(|it| duration(it, language)).unwrap_or_default());
+        [measure.after, measure.kept].map(|it| it.map_or_default(|it| duration(it, language)));
     interpolate(
         template,
         &[("after", &after), ("kept", &kept), ("attempts", &measure.attempts.unwrap_or_default())],

@@ -45,7 +45,7 @@ pub(super) fn write(summary: &Summary, output: &mut dyn Write) -> io::Result<()>
         for job in &analysis.jobs {
             let mut sentences = vec![description(job, options.language)];
             sentences.extend(job_notes(job, options.language));
-            let starts = job.starts.map(|count| count.to_string()).unwrap_or_default();
+            let starts = job.starts.map_or_default(|count| count.to_string());
             rows.push(vec![
                 location(job.file, job.line),
                 value(&job.schedule),

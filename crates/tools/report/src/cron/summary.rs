@@ -141,7 +141,7 @@ impl<'a> Summary<'a> {
 
     /// A job's command, redacted. If a line lacks its user, the user column has the program, which decides what is a password.
     pub(super) fn command(&self, job: &Job) -> String {
-        let user = job.user.as_ref().map(|it| format!("{it} ")).unwrap_or_default();
+        let user = job.user.as_ref().map_or_default(|it| format!("{it} "));
         let line = format!("{user}{}", job.command);
         let line = self.options.redacted(&line);
         line.strip_prefix(&*self.options.redacted(&user)).unwrap_or(&line).to_owned()

@@ -35,8 +35,8 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
         let [decision, gate, why] = &*translated.entry((reason, phrasing)).or_insert_with(|| {
             [
                 decision(gate),
-                gate.map(|gate| report.lookup("gate", gate)).unwrap_or_default(),
-                reason.map(|reason| why(row, reason, report.options.language).to_owned()).unwrap_or_default(),
+                gate.map_or_default(|gate| report.lookup("gate", gate)),
+                reason.map_or_default(|reason| why(row, reason, report.options.language).to_owned()),
             ]
         });
         let mut warnings: Vec<&str> = row.warnings().map(|(code, _)| code).collect();
@@ -51,7 +51,7 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
             gate,
             why,
             &row.sha256().unwrap_or_default(),
-            &row.redrives().map(|count| count.to_string()).unwrap_or_default(),
+            &row.redrives().map_or_default(|count| count.to_string()),
             reason.map_or("", triage::Reason::id),
             &warnings.join(" "),
             report.file(row.input()),

@@ -179,8 +179,7 @@ fn name(report: &Report<'_>, row: &Row) -> String {
         let operation = row
             .operation()
             .filter(|_| row.cause() == Cause::EffectUnknown && row.operation() != row.message_id());
-        return markdown::code(&id)
-            + &operation.map(|it| format!(" ({})", quote(report, it))).unwrap_or_default();
+        return markdown::code(&id) + &operation.map_or_default(|it| format!(" ({})", quote(report, it)));
     }
     let code = |value: &str| quote(report, value);
     let detail = row.operation().map_or_else(|| report.location(row.input(), row.place().line, &code), code);

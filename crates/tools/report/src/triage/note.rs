@@ -58,7 +58,7 @@ fn fields(
     let number = report.format("report.message", &[("number", &message.place.number)]);
     let location = report.location(*input, message.place.line, &|name| quote(report, name));
     let created = message.clocks.created.as_ref().map(|time| {
-        let caveat = time.trap.map(|trap| format!(", {}", report.lookup("trap", trap))).unwrap_or_default();
+        let caveat = time.trap.map_or_default(|trap| format!(", {}", report.lookup("trap", trap)));
         format!("{} ({}{caveat})", timestamp(time.micros_since_epoch), quote(report, &time.source))
     });
     let deletion = verdict.deletion.as_ref();

@@ -47,7 +47,7 @@ pub(super) fn write_markdown(report: &Report<'_>, output: &mut dyn Write) -> io:
     for call in &calls {
         let error = call.error.as_deref().map(|text| report.field("error", text));
         let [tool, arguments, error] = [&call.tool, &call.arguments, &error]
-            .map(|it| it.as_deref().map(|it| markdown::code(&value(report, Some(it)))).unwrap_or_default());
+            .map(|it| it.as_deref().map_or_default(|it| markdown::code(&value(report, Some(it)))));
         rows.push(vec![call.number.to_string(), tool, arguments, status(report, call), error]);
     }
     let heading = report.lookup("tool_calls", "heading");

@@ -1,6 +1,6 @@
 //! Converts expressions.
 
-use super::{Lowering, span};
+use super::{Lowering, span, text_of};
 use crate::ast::{Entry, Expr, ExprKind, Span, Stmt, StmtKind};
 use oxc_ast::ast::{self as js, Expression as Js};
 
@@ -180,7 +180,7 @@ impl Lowering<'_> {
             Js::NumericLiteral(_) => {
                 number(self.source(at)).map_or(ExprKind::Other(Vec::new()), ExprKind::Number)
             }
-            Js::StringLiteral(it) => ExprKind::String(it.value.to_string()),
+            Js::StringLiteral(it) => ExprKind::String(text_of(it.value)),
             Js::TemplateLiteral(it) => self.template(it),
             Js::ArrayExpression(it) => self.array(it),
             Js::ObjectExpression(it) => {
@@ -231,11 +231,11 @@ impl Lowering<'_> {
     fn template(&self, node: &js::TemplateLiteral) -> ExprKind {
         let mut parts = Vec::new();
         for (index, text) in node.quasis.iter().enumerate() {
-            let cooked = text.value.cooked.as_ref().unwrap_or(&text.value.raw);
+            let cooked = text_of(text.value.cooked.unwrap_or(text.value.raw.into()));
             if node.expressions.is_empty() {
-                return ExprKind::String(cooked.to_string());
+                return ExprKind::String(cooked);
             }
-            parts.extend((!cooked.is_empty()).then(|| string(cooked, span(text))));
+            parts.extend((!cooked.is_empty()).then(|| string(&cooked, span(text))));
             parts.extend(node.expressions.get(index).map(|it| self.expression(it)));
         }
         ExprKind::Template(parts)
@@ -256,9 +256,19 @@ impl Lowering<'_> {
         match node {
             js::ObjectPropertyKind::SpreadProperty(it) => Entry { key: None, value: self.spread(it) },
             js::ObjectPropertyKind::ObjectProperty(it) => {
+                Entry { key: Some(self.key(&it.key)), value: self.expression(&it.value) }
+            }
+            js::ObjectPropertyKind::MethodProperty(it) => {
+                let at = span(&*it.value);
+                let function =
+                    || Expr { kind: ExprKind::Function(Box::new(self.function(&it.value))), span: at };
                 let value = match it.kind {
-                    js::PropertyKind::Init => self.expression(&it.value),
-                    _ => other([self.child(&it.value)], span(&it.value)),
+                    js::ObjectMethodKind::Method => {
+                        self.nested(1, at, function).unwrap_or_else(|| other([], at))
+                    }
+                    js::ObjectMethodKind::Get | js::ObjectMethodKind::Set => {
+                        other(self.nested(2, at, function), at)
+                    }
                 };
                 Entry { key: Some(self.key(&it.key)), value }
             }

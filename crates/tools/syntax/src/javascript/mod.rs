@@ -17,6 +17,7 @@ use crate::{Error, ErrorKind, MAX_DEPTH};
 use oxc_allocator::Allocator;
 use oxc_parser::{ParseOptions, Parser};
 use oxc_span::{GetSpan, SourceType};
+use oxc_str::JSStr;
 use std::cell::Cell;
 
 /// Parses a file. The extension of its name selects the dialect; without one, any dialect is accepted.
@@ -53,7 +54,7 @@ fn parse_as(text: &str, source_type: SourceType, has_jsx: bool) -> Result<Module
     };
     let parsed = Parser::new(&allocator, &code, source_type).with_options(options).parse();
     // After any other error, such as a misplaced modifier, the tree is complete.
-    if parsed.panicked {
+    if parsed.fatal_error {
         let label = parsed.diagnostics.errors().last().and_then(|it| it.labels.first());
         return Err(syntax_error(label.map_or(0, |it| it.offset() as usize)));
     }
@@ -97,6 +98,11 @@ impl Lowering<'_> {
     fn source(&self, at: Span) -> &str {
         self.text.get(at.start..at.end).unwrap_or_default()
     }
+}
+
+/// The value of a string literal. A lone surrogate, which UTF-8 cannot hold, keeps its escape.
+fn text_of(value: JSStr) -> String {
+    value.display().to_string()
 }
 
 fn span(node: &impl GetSpan) -> Span {

@@ -2,7 +2,7 @@
 
 use super::expressions::{name, other, string};
 use super::patterns::declaration;
-use super::{Lowering, span};
+use super::{Lowering, span, text_of};
 use crate::ast::{Expr, ExprKind, Import, Span, Stmt, StmtKind};
 use oxc_ast::ast::{self as js, ModuleDeclaration as Js};
 
@@ -26,13 +26,13 @@ fn reexport(module: &str, imported: Option<&str>, exported: &str, at: Span) -> [
 
 pub(super) fn import_equals(node: &js::TSImportEqualsDeclaration) -> StmtKind {
     if let js::TSModuleReference::ExternalModuleReference(it) = &node.module_reference {
-        return import(&it.expression.value, None, Some(&node.id.name));
+        return import(&text_of(it.expression.value), None, Some(&node.id.name));
     }
     StmtKind::Declare(declaration(name(&node.id.name, span(&node.id)), Some(other([], span(node)))))
 }
 
 fn imports(node: &js::ImportDeclaration) -> Vec<StmtKind> {
-    let module = &node.source.value;
+    let module = &text_of(node.source.value);
     let Some(specifiers) = &node.specifiers else { return vec![import(module, None, None)] };
     let specifier = |it: &js::ImportDeclarationSpecifier| match it {
         js::ImportDeclarationSpecifier::ImportSpecifier(it) => {
@@ -89,15 +89,15 @@ impl Lowering<'_> {
                 .map(|it| export(&it.exported.name(), name(&it.local.name(), span(it))))
                 .collect(),
             Js::ExportFromDeclaration(from) => {
-                let module = &from.source.value;
+                let module = &text_of(from.source.value);
                 let specifiers = from.specifiers.iter();
                 specifiers
                     .flat_map(|it| reexport(module, Some(&it.local.name()), &it.exported.name(), span(it)))
                     .collect()
             }
             Js::ExportAllDeclaration(it) => match &it.exported {
-                Some(exported) => reexport(&it.source.value, None, &exported.name(), at).into(),
-                None => vec![export("*", string(&it.source.value, span(&it.source)))],
+                Some(exported) => reexport(&text_of(it.source.value), None, &exported.name(), at).into(),
+                None => vec![export("*", string(&text_of(it.source.value), span(&it.source)))],
             },
             Js::ExportDefaultDeclaration(it) => self.default_export(&it.declaration),
             Js::TSExportAssignment(it) => {

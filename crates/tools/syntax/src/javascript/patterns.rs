@@ -38,8 +38,10 @@ impl Lowering<'_> {
             js::BindingPattern::BindingIdentifier(it) => ExprKind::Name(it.name.to_string()),
             js::BindingPattern::AssignmentPattern(it) => self.with_default(self.binding(&it.left), &it.right),
             js::BindingPattern::ArrayPattern(it) => {
-                let items =
-                    it.elements.iter().map(|it| it.as_ref().map_or_else(|| hole(at), |it| self.binding(it)));
+                let items = it
+                    .elements
+                    .iter()
+                    .map(|it| it.as_binding_pattern().map_or_else(|| hole(at), |it| self.binding(it)));
                 ExprKind::List(items.chain(it.rest.as_deref().map(remainder)).collect())
             }
             js::BindingPattern::ObjectPattern(it) => {
@@ -66,8 +68,9 @@ impl Lowering<'_> {
         let remainder = |it: &js::AssignmentTargetRest| rest(self.target(&it.target), span(it));
         match node {
             js::AssignmentTarget::ArrayAssignmentTarget(it) => self.pattern(at, || {
-                let items =
-                    it.elements.iter().map(|it| it.as_ref().map_or_else(|| hole(at), |it| self.element(it)));
+                let items = it.elements.iter().map(|it| {
+                    it.as_assignment_target_maybe_default().map_or_else(|| hole(at), |it| self.element(it))
+                });
                 ExprKind::List(items.chain(it.rest.as_deref().map(remainder)).collect())
             }),
             js::AssignmentTarget::ObjectAssignmentTarget(it) => self.pattern(at, || {
@@ -119,7 +122,7 @@ impl Lowering<'_> {
     }
 
     pub(super) fn function(&self, node: &js::Function) -> Function {
-        let statements = || node.body.as_ref().map(|it| self.statements(&it.statements)).unwrap_or_default();
+        let statements = || node.body.as_ref().map_or_default(|it| self.statements(&it.statements));
         let body = if node.generator {
             // Calling a generator does not run its body.
             let blocks = self.nested(1, span(node), statements).into_iter().collect();
@@ -128,7 +131,7 @@ impl Lowering<'_> {
             statements()
         };
         Function {
-            name: node.id.as_ref().map(|it| it.name.to_string()).unwrap_or_default(),
+            name: node.id.as_ref().map_or_default(|it| it.name.to_string()),
             parameters: self.parameters(&node.params),
             body,
             decorators: Vec::new(),

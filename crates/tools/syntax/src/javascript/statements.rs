@@ -2,7 +2,7 @@
 
 use super::expressions::{name, other, statement};
 use super::patterns::{annotation, declaration};
-use super::{Lowering, span};
+use super::{Lowering, span, text_of};
 use crate::ast::{Class, Declaration, Expr, ExprKind, Span, Stmt, StmtKind};
 use oxc_ast::ast::{self as js, Statement as Js};
 
@@ -50,7 +50,7 @@ impl Lowering<'_> {
             Js::IfStatement(it) => StmtKind::If {
                 test: self.expression(&it.test),
                 then: self.body(&it.consequent),
-                otherwise: it.alternate.as_ref().map(|it| self.body(it)).unwrap_or_default(),
+                otherwise: it.alternate.as_ref().map_or_default(|it| self.body(it)),
             },
             _ => StmtKind::Other(self.nested(1, span(node), || self.blocks(node))?),
         })
@@ -161,7 +161,7 @@ impl Lowering<'_> {
                 ExprKind::Number(number) => number.parse::<i64>().ok().and_then(|it| it.checked_add(1)),
                 _ => None,
             };
-            declare(declaration(name(&it.id.static_name(), span(&it.id)), Some(value)), at)
+            declare(declaration(name(&text_of(it.id.static_name()), span(&it.id)), Some(value)), at)
         });
         plain_class(&node.id.name, members.collect())
     }
@@ -185,7 +185,7 @@ impl Lowering<'_> {
             self.nested(1, span(element), || self.class_element(element, &mut body));
         }
         Class {
-            name: node.id.as_ref().map(|it| it.name.to_string()).unwrap_or_default(),
+            name: node.id.as_ref().map_or_default(|it| it.name.to_string()),
             bases: node.heritage.iter().map(|it| self.expression(&it.expression)).collect(),
             body,
             decorators: self.decorators(&node.decorators),

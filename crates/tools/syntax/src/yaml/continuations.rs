@@ -122,7 +122,7 @@ impl Scanner<'_> {
                 }
                 (Some(b'"'), b'\\') if self.peek(1) != b'\n' => self.at += 1,
                 (Some(b'\''), b'\'') if self.peek(1) == b'\'' => self.at += 1,
-                (Some(open), byte) => quote = Some(open).filter(|_| byte != open),
+                (Some(open), byte) => quote = (byte != open).then_some(open),
                 (None, b'#') if is_blank(self.text.as_bytes()[self.at - 1]) => {
                     self.skip_until(|_| false);
                     continue;

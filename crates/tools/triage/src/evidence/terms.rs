@@ -274,7 +274,7 @@ impl Terms {
         if name == "rules" {
             return self.rules_location.clone();
         }
-        self.entries.get(name).map(|term| term.location.clone()).unwrap_or_default()
+        self.entries.get(name).map_or_default(|term| term.location.clone())
     }
 
     fn read<T>(&self, name: &str, kind: ErrorKind, parse: fn(&str) -> Option<T>) -> Result<Option<T>, Error> {

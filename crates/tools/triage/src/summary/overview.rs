@@ -244,7 +244,7 @@ impl Analysis<'_> {
     /// The body fields that are named like an ID, and have mostly distinct values in the first messages.
     fn id_like_paths(&self) -> Vec<String> {
         let samples: Vec<_> = (0..MAX_SAMPLES).filter_map(|index| Some(self.reread(index)?.0)).collect();
-        let mut paths = samples.first().map(body_paths).unwrap_or_default();
+        let mut paths = samples.first().map_or_default(body_paths);
         paths.retain(|path| {
             let word = path.rsplit(['.', '_', '-']).next().unwrap_or_default();
             let values = samples.iter().map(|it| in_json(it.body()?.text()?, &path["body".len()..]));

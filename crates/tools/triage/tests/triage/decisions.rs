@@ -219,7 +219,7 @@ fn every_case_has_its_expected_decision() {
             }
             let lists = [(&warns, &record["warnings"], "code"), (&caveats, &again["caveats"], "")];
             for (codes, list, member) in lists {
-                let list = list.as_array().map(Vec::as_slice).unwrap_or_default();
+                let list = list.as_array().map_or_default(Vec::as_slice);
                 let has = |code: &str| {
                     list.iter().any(|it| if member.is_empty() { it == code } else { it[member] == code })
                 };

@@ -170,7 +170,7 @@ impl<'a> Evaluator<'a> {
         let origin = object.reference.origin.as_ref();
         match self.language {
             Language::Ruby => {
-                return self.constant(Some(&*object.name).filter(|_| object.is_unbound)?, None, key);
+                return self.constant(object.is_unbound.then_some(&*object.name)?, None, key);
             }
             Language::Jvm if object.is_unbound => return self.constant(&object.name, None, key),
             Language::Jvm => {

@@ -71,7 +71,7 @@ impl Evaluator<'_> {
     }
 
     pub(super) fn reference(&self, value: &Val) -> Reference {
-        self.heap.describe(value, "").as_unknown().map(|it| it.reference.clone()).unwrap_or_default()
+        self.heap.describe(value, "").as_unknown().map_or_default(|it| it.reference.clone())
     }
 
     pub(super) fn record_assignment(
@@ -287,7 +287,7 @@ impl Evaluator<'_> {
             let described =
                 self.heap.describe(&item.value, written.or(key.map(|it| &**it)).unwrap_or("value"));
             let (name, reference) =
-                described.as_unknown().map(|it| (&*it.name, it.reference.clone())).unwrap_or_default();
+                described.as_unknown().map_or_default(|it| (&*it.name, it.reference.clone()));
             conversion.references.push((item.span, key.cloned(), reference));
             Value::Unknown(written.filter(|_| item.value.as_unknown().is_none()).unwrap_or(name).to_owned())
         });

@@ -75,7 +75,7 @@ impl<'a> Case<'a> {
     pub(super) fn model(&self) -> QueueModel {
         let known = self.known();
         let timing = known.timing(known.dlq_retention.known(), self.mapping.is_some());
-        let mut margins = timing.map(|it| it.margins(self.bounds.unread)).unwrap_or_default();
+        let mut margins = timing.map_or_default(|it| it.margins(self.bounds.unread));
         // This threshold depends only on the visibility timeout, so it is known even if other settings are not.
         margins.run_doubled_after = margins.run_doubled_after.or(known.visibility_timeout.known());
         if timing.is_none() {
@@ -351,7 +351,7 @@ impl<'a> Case<'a> {
                 Ask::new("has_dlq", AnswerKind::Truth, vec![(Answer::No, without, None)]).missing(name),
             );
         }
-        let tries = Some(&known.tries).filter(|_| !matches!(known.redrive, Redrive::Unknown(_)));
+        let tries = (!matches!(known.redrive, Redrive::Unknown(_))).then_some(&known.tries);
         let run = function.map(|it| &it.timeout);
         let of_mapping =
             mapping.into_iter().flat_map(|it| [&it.batch, &it.window, &it.partial, &it.max_concurrency]);

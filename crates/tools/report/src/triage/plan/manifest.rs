@@ -184,7 +184,7 @@ impl Planned {
             one_per_payload: detail.verdict.is_one_per_payload(),
             content_sha256: likeness.as_ref().map(Likeness::sha256),
             untraced_sha256: likeness.as_ref().and_then(Likeness::untraced_sha256),
-            labels: likeness.map(|it| it.labels).unwrap_or_default(),
+            labels: likeness.map_or_default(|it| it.labels),
             hold_copies: detail.verdict.checks_copies,
             size: detail.message.to_send().map(|body| body.bytes.len()),
             origin: route.and_then(|route| serde_json::from_str(route.origin.as_ref()?).ok()),

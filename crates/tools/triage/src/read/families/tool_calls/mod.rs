@@ -98,7 +98,7 @@ impl<'a> Call<'a> {
     }
 
     pub(super) fn signature(&self) -> Signature {
-        let [tool, arguments] = [self.tool, self.arguments].map(|it| it.map(content).unwrap_or_default());
+        let [tool, arguments] = [self.tool, self.arguments].map(|it| it.map_or_default(content));
         signature(&tool, &arguments)
     }
 
