@@ -200,7 +200,7 @@ impl<'a> Source<'a> {
     fn entries(&self, name: &str, constant: &str) -> impl Iterator<Item = &'a Expr> {
         let calls = self.calls_of(&["put", "putIfAbsent", "setProperty", "of", "entry", "Pair"]);
         let arguments =
-            calls.flat_map(|it| it.arguments.chunks_exact(2)).map(|it| (&it[0].value, &it[1].value));
+            calls.flat_map(|it| it.arguments.as_chunks::<2>().0).map(|it| (&it[0].value, &it[1].value));
         let pairs = self.calls_of(&["to"]).filter_map(|it| receiver(it.callee).zip(it.argument(0)));
         let subscripts = self.assignments.iter().filter_map(|(target, value)| match &target.kind {
             ExprKind::Index(_, key) => Some((&**key, *value)),
