@@ -177,8 +177,10 @@ export function frontTable(front: Front, doing: FrontDoing, gates: Record<Gate, 
   const { wall, number, painted, bandSize } = front;
   const rows = bands(front.rows, bandSize);
   const isCell = (one: Cell | undefined, [, row, column]: Cell) => one?.[0] === number && one[1] - (one[1] % bandSize) === row && one[2] === column;
+  // Voice control finds a button by its visible label, so the name has to include it.
+  const spoken = (label: string, name: string) => (name.toLowerCase().includes(label.toLowerCase()) ? name : `${label} (${name})`);
   const whole = (label: string, name: string, cells: number[]) =>
-    painted ? html`<button aria-label=${words.mark(name)} @click=${() => doing.paint(cells)}>${label}</button>` : undefined;
+    painted ? html`<button aria-label=${words.mark(spoken(label, name))} @click=${() => doing.paint(cells)}>${label}</button>` : undefined;
   const head = (own: GateSwitch | undefined, label: string) =>
     own
       ? html`<button role="switch" aria-checked=${own.is_off ? 'false' : 'true'} aria-label=${words.gate(gates[own.gate])} @click=${() => doing.switch(own.gate)}>${label}</button>`
