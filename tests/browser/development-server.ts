@@ -24,7 +24,9 @@ export const test = base.extend<{ server: DevelopmentServer }>({
     const folder = `${target}/tmp/development-${port}`;
     const modules = `${folder}/serve`;
     cpSync(`${target}/bindings`, modules, { recursive: true });
-    const vite = spawn('node', ['node_modules/vite/bin/vite.js', '--host', '127.0.0.1', '--port', port, '--strictPort'], {
+    // Tests run side by side, and by default Vite allows one server in a checkout.
+    const options = ['--host', '127.0.0.1', '--port', port, '--strictPort', '--bypass-lock'];
+    const vite = spawn('node', ['node_modules/vite/bin/vite.js', ...options], {
       cwd: root,
       // Some shells set NODE_ENV, which must change nothing.
       env: { ...process.env, NODE_ENV: 'production', CARGO_TARGET_DIR: folder },

@@ -11,7 +11,8 @@ const chromium = process.env['CHROMIUM'];
 // The journey and the benchmarks keep V8's defaults.
 const args = project === 'page' ? ['--js-flags=--no-turbofan,--single-threaded-gc,--min-semi-space-size=16'] : [];
 const webServer = {
-  command: `npx vite ${server} --host 127.0.0.1 --port ${port} --strictPort --logLevel warn`,
+  // Without `--bypass-lock`, Vite would refuse to start while `cargo xtask serve` or `preview` runs.
+  command: `npx vite ${server} --host 127.0.0.1 --port ${port} --strictPort --bypass-lock --logLevel warn`,
   cwd: '../..',
   port,
   reuseExistingServer: false,

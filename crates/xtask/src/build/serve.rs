@@ -115,9 +115,11 @@ impl Server {
         // Vite exits when its stdin closes, provided that stdin is being read. So it never outlives xtask, even if xtask is killed.
         let read_input = "data:text/javascript,process.stdin.resume()";
         let vite = ["--import", read_input, "node_modules/vite/bin/vite.js"];
+        // By default Vite refuses a second server in one checkout, but each has a port of its own.
+        let beside_others = ["--bypass-lock"];
         let address =
             ["--logLevel", "warn", "--host", "127.0.0.1", "--port", &port.to_string(), "--strictPort"];
-        let mut server = program("node", &[&vite[..], command, &address].concat())
+        let mut server = program("node", &[&vite[..], command, &address, &beside_others].concat())
             .stdin(Stdio::piped())
             .env_remove("CI")
             .spawn()
