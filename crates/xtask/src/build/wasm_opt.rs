@@ -1,4 +1,4 @@
-//! Runs Binaryen's `wasm-opt`. The native build is three times as fast as the npm one, and equal versions give identical output.
+//! Runs Binaryen's `wasm-opt`. The native build is twice as fast as the npm one, and equal versions give identical output.
 
 use crate::install::conda;
 use crate::process::{find, npm_tool, program};
@@ -32,10 +32,7 @@ static NATIVE: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
 pub(crate) fn command(arguments: &[&str]) -> Command {
     match &*NATIVE {
         Some(native) => program(native, arguments),
-        // The npm build is itself wasm and runs for only seconds. Using just V8's baseline compiler cuts its time by a third.
-        None => {
-            program("node", &[&["--liftoff-only", "node_modules/binaryen/bin/wasm-opt"], arguments].concat())
-        }
+        None => npm_tool("wasm-opt", arguments),
     }
 }
 
