@@ -39,8 +39,8 @@ const DETECTORS: [Detector; 11] = [
     // Before the names, whose value would be only the scheme.
     Detector {
         kind: "secret",
-        may_match: |text| contains_any(text, &["bearer", "basic"]),
-        pattern: r"(?i)\b(?:bearer|basic)\s{1,3}([\w.~+/=-]{8,})",
+        may_match: |text| contains_any(text, &["bearer", "basic", "authorization"]),
+        pattern: r"(?i)\b(?:bearer|basic|authorization:\s*(?:token|api-?key))\s{1,3}([\w.~+/=-]{8,})",
         is_valid: |_| true,
     },
     // A header's whole value, which has spaces and semicolons.

@@ -61,6 +61,7 @@ fn other_options_and_numbers_stay_readable() {
         "sync --password --verbose",
         "rsync -a a b",
         "the session expired",
+        "authorization: payment declined",
         // These pass the Luhn check.
         "20270105120005",
         "22210105120009",
@@ -83,6 +84,8 @@ fn cookies_and_sessions_are_hidden() {
     assert_hides(&[
         ("401, Cookie: a=1|2; b=\"3\"; token=4\nnext", "401, Cookie: §\nnext"),
         ("HTTP_AUTH=Basic abcdefgh token: Bearer abcdefgh", "HTTP_AUTH=§ token: § §"),
+        ("curl -H 'Authorization: token abcdefgh' x", "curl -H 'Authorization: token §' x"),
+        ("authorization:Api-Key abcdefgh", "authorization:Api-Key §"),
         ("set-cookie: sid=a; Path=/", "set-cookie: §"),
         ("curl -H 'Cookie: a=1; b=2' x", "curl -H 'Cookie: §' x"),
         ("{'Set-Cookie': ['a=1', 'b=2'], \"Cookie\":\"c=3\"}", "{'Set-Cookie': §, \"Cookie\":§}"),
