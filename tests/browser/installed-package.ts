@@ -23,7 +23,7 @@ export const files = (folder: string): Record<string, string> =>
 export async function expectPackageToRun(project: string, page: Page, elsewhere: Elsewhere): Promise<void> {
   const run = (program: string, args: string[], input = '') => execFileSync(program, args, { cwd: project, encoding: 'utf8', input });
   const example = /```js engine\n(.*?)```/s.exec(readFileSync(`${project}/node_modules/dlq-lab/README.md`, 'utf8'))?.[1];
-  expect(run('node', ['--input-type=module'], example)).toBe('QUARANTINED\n');
+  expect(run('node', ['--input-type=module'], example)).toBe('QUARANTINED\nHELD:approval_required\n');
   expect(run('npx', ['--offline', 'dlq-lab', 'cron', '--zone', 'UTC', '--week', '2026-03-14'], '0 2 * * * backup\n')).toContain(
     '2026-03-09',
   );

@@ -26,9 +26,9 @@ interface Run {
 }
 
 export function runOf(core: Core, link: string): Run {
-  const options = core.open(link);
+  core.open(link);
   const [view, moments] = [core.view(), core.timeline()];
-  const effect = !view.record.effect_unknown ? 'None' : options.includes('e') ? 'Happened' : 'Unknown';
+  const effect = ({ none: 'None', unknown: 'Unknown', happened: 'Happened' } as const)[view.record.effect];
   const wasInDlq = moments.some(({ state }) => ['QUARANTINED', 'HELD'].includes(state));
   const run: Run = { view, effect, refusal: undefined, charges: [], wasInDlq };
   for (const { number, action } of moments.filter(({ action }) => /^(receive|redrive|consume)/.test(String(action)))) {

@@ -10,8 +10,8 @@ pub use matrices::{Matrix, matrices};
 
 use canonical::{BodyError, BodyHash, canonical_json};
 use lifecycle::{
-    Action, Adversary, Answer, Approval, Body, Fixture, Lifecycle, Link, OperationId, OutsideEffect, Policy,
-    Record, Remediation, ReportView, Rules, Session, SessionViews as _, StateName, World,
+    Action, Adversary, Answer, Approval, Body, Fixture, Lifecycle, Link, OperationId, Policy, Record,
+    Remediation, ReportView, Rules, Session, SessionViews as _, SideEffect, StateName, World,
 };
 use machine::{Bounds, Check, Machine};
 use serde::Deserialize;
@@ -441,9 +441,8 @@ fn act(lab: &Lifecycle, world: &mut World, action: &TraceAction) -> Result<Optio
             vec![Action::Turn(Fixture::Supported(schemas.iter().copied().collect()))]
         }
         "set_unknown_effect" => {
-            let effect =
-                if need(action.value, "value")? { OutsideEffect::Unknown } else { OutsideEffect::Known };
-            vec![Action::Turn(Fixture::OutsideEffect(effect))]
+            let effect = if need(action.value, "value")? { SideEffect::Unknown } else { SideEffect::None };
+            vec![Action::Turn(Fixture::SideEffect(effect))]
         }
         "set_body" => vec![Action::Turn(Fixture::Body(body(need(action.body, "body")?)?))],
         "set_operation_id" => {
@@ -464,7 +463,7 @@ fn act(lab: &Lifecycle, world: &mut World, action: &TraceAction) -> Result<Optio
             // The course's `receive_cycle` returns HELD without a reason, so ours is dropped here.
             Answer::Held { .. } if action == Action::ReceiveCycle => Some("HELD".to_owned()),
             Answer::Held { reason, .. } => Some(format!("HELD:{}", reason.code())),
-            Answer::Turned => None,
+            Answer::Holding | Answer::Turned => None,
             Answer::Refused(refusal) => return Err(format!("refused: {refusal:?}")),
         };
     }

@@ -64,8 +64,13 @@ fn every_action_is_accepted() {
         "receive_cycle".into(),
         "redrive".into(),
         "consume".into(),
+        "hold".into(),
+        "effect_happened".into(),
+        "undo".into(),
+        "redo".into(),
         "tick".into(),
         object("clock", 11),
+        object("body", r#"{"a":1}"#),
         object("supported", Array::new()),
         object("effect_unknown", true),
         object("effect_unknown", false),
@@ -128,7 +133,10 @@ fn a_bad_action_throws_a_coded_error_and_changes_nothing() {
         (object("state", "LOST"), "bad_argument"),
         (object("operation_id", "a".repeat(257)), "operation_id_too_long"),
         (object("operation_id", 17), "bad_argument"),
-        (object("body", r#"{"a":1}"#), "bad_argument"),
+        (object("body", "[]"), "body_not_object"),
+        (object("body", JSON::parse(r#""{\"a\":\"\ud800\"}""#).unwrap()), "body_lone_surrogate"),
+        (object("body", large.as_str()), "body_too_large"),
+        (Array::new().into(), "bad_argument"),
         (object("body", Object::new()), "bad_argument"),
         (object("body", JsValue::NULL), "bad_argument"),
         (object("body", bytes("[]")), "body_not_object"),
@@ -194,7 +202,7 @@ fn the_constructor_accepts_only_a_valid_initial_state() {
         with("ttl", f64::NAN.into()),
         with("tll", 3.into()),
         object("polcy", policy.clone()),
-        object("body", "{}"),
+        object("body", Object::new()),
         JsValue::NULL,
         "course".into(),
     ] {
@@ -213,12 +221,14 @@ fn history_can_be_navigated_and_what_if_changes_nothing() {
     assert_eq!(get(&step, "view.record.state").as_string().unwrap(), "HELD");
     assert_eq!(json(&lab.view().unwrap()), before);
     lab.act("redrive".into()).unwrap();
-    assert!(lab.back());
+    let answer =
+        |lab: &mut LifecycleLab, action: &str| json(&get(&lab.act(action.into()).unwrap(), "answer"));
+    assert_eq!(answer(&mut lab, "undo"), r#"{"moved":"RETRY"}"#);
     assert_eq!(state(&lab), "RETRY");
-    assert!(lab.forward());
-    assert!(!lab.forward());
+    assert_eq!(answer(&mut lab, "redo"), r#"{"held":{"at":"redrive","reason":"not_quarantined"}}"#);
+    assert_eq!(answer(&mut lab, "redo"), r#"{"unchanged":"HELD"}"#);
     assert!(lab.jump(0.into()).unwrap());
-    assert!(!lab.back());
+    assert_eq!(answer(&mut lab, "undo"), r#"{"unchanged":"READY"}"#);
     assert!(!lab.jump(3.into()).unwrap());
     assert_eq!(Array::from(&lab.timeline().unwrap()).length(), 3);
     for bad in [JsValue::NULL, "1".into(), f64::NAN.into(), (-1).into(), 4_294_967_296.0.into()] {
@@ -259,7 +269,7 @@ fn branches_prospects_and_the_note_are_returned_as_plain_values() {
     let note = lab.note().unwrap();
     assert_eq!(get(&note, "hold.reason").as_string().as_deref(), Some("approval_required"));
     assert_eq!(Array::from(&get(&note, "receives")).length(), 3);
-    lab.back();
+    lab.act("undo".into()).unwrap();
     lab.act("tick".into()).unwrap();
     let compared = lab.compare(2.into()).unwrap();
     assert_eq!(get(&compared, "common").as_f64(), Some(1.0));

@@ -1,8 +1,8 @@
 //! The JavaScript class that model-checks one set of lifecycle rules.
 
-use bindings::{error, to_js};
+use bindings::{error, lifecycle_arguments as arguments, to_js};
 use js_sys::Error;
-use lifecycle::{Adversary, ProgressView, ReportView, Rules};
+use lifecycle::{Adversary, ProgressView, ReportView};
 use machine::{Bounds, Check, Ended};
 use wasm_bindgen::prelude::*;
 
@@ -18,14 +18,13 @@ pub struct CheckLab {
 
 #[wasm_bindgen]
 impl CheckLab {
-    /// Starts a check of rules in link encoding, such as `p3-1-12~r5`. Taking a string keeps a deserializer out of the module.
+    /// Starts a check of rules, which are an object or in link encoding, such as `p3-1-12~r5`.
     ///
     /// # Errors
     /// Throws when the rules are invalid, or exceed the model checker's bounds.
     #[wasm_bindgen(constructor)]
-    pub fn new(rules: &str) -> Result<CheckLab, Error> {
-        let rules = Rules::read(rules).map_err(error::link)?;
-        let adversary = Adversary::new(rules).map_err(error::too_wide)?;
+    pub fn new(rules: &JsValue) -> Result<CheckLab, Error> {
+        let adversary = Adversary::new(arguments::rules(rules)?).map_err(error::too_wide)?;
         Ok(CheckLab { check: Check::new(adversary, Bounds::default()), ended: Ended::Paused })
     }
 

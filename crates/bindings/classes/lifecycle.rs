@@ -3,15 +3,41 @@
 
 use bindings::{error, lifecycle_arguments as arguments, to_js};
 use js_sys::Error;
-use lifecycle::operator::Operator;
-use lifecycle::{Lifecycle, Session, SessionViews as _};
+use lifecycle::operator::{self, Command};
+use lifecycle::{Action, Answer, Lifecycle, Session, SessionViews as _};
+use machine::{HistoryFull, Step, StepOf};
 use wasm_bindgen::prelude::*;
 
 /// A session of the lifecycle lab.
 ///
 /// An invalid argument throws an `Error` with `code` and `detail`, and leaves the session unchanged.
 #[wasm_bindgen]
-pub struct LifecycleLab(Session, Operator);
+pub struct LifecycleLab(Session);
+
+impl LifecycleLab {
+    /// Applies the actions in order, and returns the last step.
+    fn apply(&mut self, actions: &[Action]) -> Result<StepOf<Lifecycle>, HistoryFull> {
+        let mut last = None;
+        for action in actions {
+            last = Some(self.0.act(action)?);
+        }
+        Ok(last.unwrap_or_else(|| self.stay()))
+    }
+
+    /// Moves one step through the history. The step's answer is the state that it arrives at.
+    fn travel(&mut self, go: fn(&mut Session) -> bool) -> StepOf<Lifecycle> {
+        if !go(&mut self.0) {
+            return self.stay();
+        }
+        Step { answer: self.0.state().outcome(), ..self.stay() }
+    }
+
+    /// Returns a step that changes nothing.
+    fn stay(&self) -> StepOf<Lifecycle> {
+        let state = self.0.state().clone();
+        Step { answer: Answer::Unchanged(state.record.life.state.name()), state, events: Vec::new() }
+    }
+}
 
 #[wasm_bindgen]
 impl LifecycleLab {
@@ -26,7 +52,7 @@ impl LifecycleLab {
         } else {
             arguments::session(&start)?
         };
-        Ok(LifecycleLab(session, Operator::default()))
+        Ok(LifecycleLab(session))
     }
 
     /// Runs one command of the operator and returns everything that the page shows next.
@@ -34,7 +60,12 @@ impl LifecycleLab {
     /// # Errors
     /// Throws when the command is invalid, a link cannot be opened, or the history is full.
     pub fn run(&mut self, command: JsValue, options: &str) -> Result<JsValue, Error> {
-        to_js(&self.1.run(&mut self.0, &arguments::command(&command)?, options).map_err(error::command)?)
+        let mut commands = arguments::commands(&command)?;
+        let last = commands.pop().unwrap_or(Command::Show);
+        for earlier in &commands {
+            operator::run(&mut self.0, earlier, options).map_err(error::command)?;
+        }
+        to_js(&operator::run(&mut self.0, &last, options).map_err(error::command)?)
     }
 
     /// Returns the view of the current state.
@@ -45,23 +76,28 @@ impl LifecycleLab {
         to_js(&self.0.lab().view(self.0.state()))
     }
 
-    /// Applies one action. Returns its result, its events in order, and the new state.
+    /// Applies an action, sets several inputs with a step for each, or runs `undo` or `redo`. Returns the last step.
+    ///
+    /// Unlike [`LifecycleLab::run`], this takes no longer as the history grows.
     ///
     /// # Errors
     /// Throws when the action is invalid, a text in it exceeds a limit, or the history is full.
     pub fn act(&mut self, action: JsValue) -> Result<JsValue, Error> {
-        let action = arguments::action(&action)?;
-        let step = self.0.act(&action).map_err(error::history_full)?;
+        let step = match action.as_string().as_deref() {
+            Some("undo") => self.travel(Session::back),
+            Some("redo") => self.travel(Session::forward),
+            _ => self.apply(&arguments::actions(&action)?).map_err(error::history_full)?,
+        };
         to_js(&self.0.lab().step_view(&step))
     }
 
-    /// Previews an action: returns what [`LifecycleLab::act`] would, without changing the session.
+    /// Previews a move: returns what [`LifecycleLab::act`] would, without changing the session.
     ///
     /// # Errors
-    /// Throws when the action is invalid, or a text in it exceeds a limit.
+    /// Throws when the argument is not a move.
     #[wasm_bindgen(js_name = whatIf)]
-    pub fn what_if(&self, action: JsValue) -> Result<JsValue, Error> {
-        let action = arguments::action(&action)?;
+    pub fn what_if(&self, name: JsValue) -> Result<JsValue, Error> {
+        let action = arguments::one_move(&name)?.action();
         to_js(&self.0.lab().step_view(&self.0.what_if(&action)))
     }
 
@@ -73,22 +109,12 @@ impl LifecycleLab {
         to_js(&self.0.timeline())
     }
 
-    /// Undoes one action. Returns false at the start.
-    pub fn back(&mut self) -> bool {
-        self.0.back()
-    }
-
-    /// Redoes one action on the last visited branch. Returns false at its end.
-    pub fn forward(&mut self) -> bool {
-        self.0.forward()
-    }
-
     /// Jumps to the state with this number in the history. Returns false if there is none.
     ///
     /// # Errors
     /// Throws when the argument is not a non-negative integer.
     pub fn jump(&mut self, number: JsValue) -> Result<bool, Error> {
-        Ok(self.0.jump(arguments::number(&number)?))
+        Ok(self.0.jump(arguments::number("the step", &number)?))
     }
 
     /// Compares the current state with the state that has this number. Returns null if there is none.
@@ -96,7 +122,7 @@ impl LifecycleLab {
     /// # Errors
     /// Throws when the argument is not a non-negative integer.
     pub fn compare(&self, number: JsValue) -> Result<JsValue, Error> {
-        to_js(&self.0.compare(arguments::number(&number)?))
+        to_js(&self.0.compare(arguments::number("the step", &number)?))
     }
 
     /// Returns the possible results of a move, as options for the learner's prediction.
@@ -128,7 +154,7 @@ impl LifecycleLab {
     /// # Errors
     /// Throws when the link is invalid.
     pub fn open(&mut self, link: &str) -> Result<String, Error> {
-        self.0.open(link).inspect(|_| self.1 = Operator::default()).map_err(error::link)
+        self.0.open(link).map_err(error::link)
     }
 
     /// Resets the session and clears its history. Returns the view of the initial state.
@@ -137,7 +163,6 @@ impl LifecycleLab {
     /// As [`LifecycleLab::view`].
     pub fn restart(&mut self) -> Result<JsValue, Error> {
         self.0.restart();
-        self.1 = Operator::default();
         self.view()
     }
 }

@@ -3,7 +3,10 @@
 use canonical::{BodyError, BodyFault, MAX_BODY_BYTES, MAX_DEPTH};
 use js_sys::{Error, Object, Reflect};
 use lifecycle::operator::CommandError;
-use lifecycle::{MAX_OPERATION_ID_BYTES, MAX_SCHEMAS, MAX_SIDE_EFFECT_CHARS, OperationIdTooLong, TooWide};
+use lifecycle::{
+    MAX_OPERATION_ID_BYTES, MAX_RECEIVES, MAX_REDRIVES, MAX_SCHEMAS, MAX_SIDE_EFFECT_CHARS, MAX_TTL,
+    OperationIdTooLong, TooWide,
+};
 use machine::{HistoryFull, LinkFault, MAX_LINK, MAX_MOMENTS};
 use wasm_bindgen::JsValue;
 
@@ -21,7 +24,11 @@ pub fn too_many_schemas() -> Error {
 
 /// The error for rules that exceed the model checker's bounds.
 pub fn too_wide(refused: TooWide) -> Error {
-    error(refused.code(), &[])
+    let (error, code) = (coded(refused.code()), refused.code());
+    error.set_message(&format!(
+        "{code}: the limits are receive_budget {MAX_RECEIVES}, redrive_budget {MAX_REDRIVES} and ttl {MAX_TTL}"
+    ));
+    error
 }
 
 /// The error for a trace ID that is too long.

@@ -41,7 +41,7 @@ test('what is packed is what belongs', { tag: '@gate' }, () => {
   // Each machine is a file of its own, and each has types that a program can come to.
   const parts = paths.filter((path) => path.startsWith('engine/'));
   expect(parts.filter((path) => !/\.(js|d\.ts)$/.test(path))).toEqual([]);
-  for (const name of ['labs/lifecycle/lifecycle-client', 'headless', 'refused', 'report', 'types/check', 'types/lifecycle', 'types/machine', 'view', 'machines', 'types/triage']) {
+  for (const name of ['lifecycle', 'model-checker', 'headless', 'refused', 'report', 'types/check', 'types/lifecycle', 'types/machine', 'view', 'machines', 'types/triage']) {
     expect(parts).toContain(`engine/${name}.d.ts`);
   }
 });
@@ -95,7 +95,13 @@ test('in Node the first example of docs/library.md prints what its comments say'
   const [, example = ''] = /```js engine\n(.*?)```/s.exec(contract) ?? [];
   writeFileSync(`${project}/redrive.mjs`, example);
   expect(printed('redrive.mjs')).toEqual(example.match(/(?<=^console.*\/\/ ).*/gm));
-  expect(example).toMatch(/'unfixed'.*'SUCCEEDED'/s);
+  expect(example).toMatch(/HELD:unfixed.*SUCCEEDED/s);
+});
+
+test('in Node the example of docs/reference/library.md runs the model checker', () => {
+  const [, example = ''] = /```js check\n(.*?)```/s.exec(contract) ?? [];
+  writeFileSync(`${project}/check.js`, example);
+  expect(printed('check.js')).toEqual(example.match(/(?<=^console.*\/\/ ).*/gm));
 });
 
 test('in Node a message is held, and every run is checked', () => {
@@ -107,12 +113,12 @@ test('in Node a message is held, and every run is checked', () => {
     const report = await check();
     console.log(report.states, report.ended);
     try { lab.open('1.lifecycle.nonsense'); } catch (error) { console.log(error.name, typeof error.code); }`);
-  expect(printed('example.js')).toEqual(['QUARANTINED 1.lifecycle.c', '3.lifecycle.c..o', '3360 done', 'DlqLabError string']);
+  expect(printed('example.js')).toEqual(['QUARANTINED 1.lifecycle.c', '5.lifecycle.c~hold', '3360 done', 'DlqLabError string']);
 });
 
 test('the error for an unknown action or command lists only valid ones', () => {
   writeFileSync(`${project}/guess.js`, `import { Lifecycle } from 'dlq-lab/engine';
-    const values = { boolean: true, number: 0, 'number[]': [1], string: '1.lifecycle.c', Uint8Array: Buffer.from('{}'), StateName: 'READY', Action: 'tick' };
+    const values = { boolean: true, number: 0, 'number[]': [1], string: '1.lifecycle.c', JSON: '{}', StateName: 'READY', Action: 'tick' };
     const lab = await Lifecycle.load();
     for (const method of ['act', 'run']) {
       try { lab[method]('approval'); } catch ({ code, message }) {
@@ -121,7 +127,7 @@ test('the error for an unknown action or command lists only valid ones', () => {
         console.log(code, listed.length, message.includes('{ approved: boolean }'));
       }
     }`);
-  expect(printed('guess.js')).toEqual(['bad_argument 18 true', 'bad_argument 10 false']);
+  expect(printed('guess.js')).toEqual(['bad_argument 22 true', 'bad_argument 10 false']);
 });
 
 test('in Node the example of docs/reference/library.md writes the link of a scenario', () => {

@@ -60,24 +60,47 @@ test('Hold leaves the message in the DLQ, moves no counter and opens the note wi
   await lab.experiment();
   await lab.move('hold').click();
   await expectHold();
-  await expect(page).toHaveURL(/#3\.lifecycle\.c\.\.o$/);
+  await expect(page).toHaveURL(/#5\.lifecycle\.c~hold$/);
   await test.step('Undo takes back only the hold, and its link restores it', async () => {
     await lab.move('undo').click();
     await expect(lab.note).toHaveCount(0);
-    await expect(page).toHaveURL(/#1\.lifecycle\.c$/);
+    await expect(page).toHaveURL(/#5\.lifecycle\.c~hold\.1$/);
     await turnTo(page, '3.lifecycle.c..o');
     await expectHold();
   });
   await test.step('it can still be redriven', async () => {
     await lab.button(text.note.back).click();
     await lab.approve();
-    await expect(await lab.panel('note')).toContainText('#3.lifecycle.c..o');
+    await expect(await lab.panel('note')).toContainText('#5.lifecycle.c~hold~a');
     await lab.button(text.note.back).click();
     await lab.supports(2);
     await lab.fix();
     await lab.press('redrive');
     await lab.expectState('REDRIVEN');
   });
+});
+
+test('Undo after Happened takes back only that finding, and step events keep their answers', async ({ lab, page }) => {
+  await turnTo(page, '1.lifecycle.c~a~s1-2~f..f');
+  const answers = await page.evaluateHandle(() => {
+    const heard: unknown[] = [];
+    document.addEventListener('dlq-lab-step', (event) => heard.push((event as CustomEvent<{ answer: unknown }>).detail.answer));
+    return heard;
+  });
+  await lab.effect('unknown');
+  await lab.effect('happened');
+  await lab.move('undo').click();
+  await expect(lab.gate('known_effect')).toContainText(lab.words.effects.unknown);
+  await lab.press('hold');
+  await lab.press('redrive');
+  await lab.expectState('HELD:unknown_effect');
+  expect(await answers.jsonValue()).toEqual([
+    { turned: { effect_unknown: true } },
+    { turned: { effect_unknown: true } },
+    { arrived: expect.objectContaining({ action: { effect_unknown: true } }) },
+    'hold',
+    { held: { at: 'redrive', reason: 'unknown_effect' } },
+  ]);
 });
 
 test('a refusal for missing work offers another attempt, and one for a fact offers the hold note', async ({ lab }) => {

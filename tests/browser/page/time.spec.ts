@@ -131,7 +131,7 @@ test('a link that says nothing tells why and leaves the start', async ({ lab }) 
     ['1.lifecycle.%3Cscript%3E', 'link_broken'],
     ['1.lifecycle.c~~d', 'link_broken'],
     ['1.lifecycle.c.99', 'link_broken'],
-    ['5.lifecycle.c', 'link_newer'],
+    ['6.lifecycle.c', 'link_newer'],
     ['1.streams.c', 'link_other_lab'],
     [`1.lifecycle.${'c~'.repeat(5000)}`, 'link_too_long'],
   ] as const) {

@@ -247,7 +247,7 @@ test('without WebGL there are the tables, a map of the way, and a sentence that 
     await linksTo(held);
     await expect(page.getByRole('switch', { name: words.gate(text.gates.names.known_effect) })).not.toBeChecked();
     await press(page, text.actions.tick);
-    await linksTo('3.lifecycle.c~u~t..ae.p3-1-12~r4');
+    await linksTo('5.lifecycle.c~happened~hold~t..a.p3-1-12~r4');
     await press(page, text.actions.reset);
     await linksTo('1.lifecycle.c~t3~s1-2~a~f~d..a');
     await turnTo(page, '1.lifecycle.nonsense');

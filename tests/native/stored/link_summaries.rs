@@ -5,7 +5,7 @@
 use delivery::{Account, Delivery, Strategy};
 use flow::{Census, Figures, Flow, Totals};
 use lifecycle::walls::{WallsScreen, WallsSession};
-use lifecycle::{Hold, Lifecycle, State};
+use lifecycle::{Hold, Lifecycle, SessionViews as _, State};
 use machine::{LinkFault, Linked, Session};
 use schedule::clocks::{Clocks, Stopwatch, WriterView};
 use schedule::periodic::{Counts, Periodic};
@@ -70,6 +70,29 @@ pub(super) fn lifecycle_message(link: &str) -> Result<String, LinkFault> {
         world.record.life.created_at,
         supported.join(","),
     ))
+}
+
+/// The state, the clock, the side effect, whether the operator holds the message, and the note: its decision, its side effect
+/// and the evidence that it asks for.
+pub(super) fn decisions_in(session: &Session<Lifecycle>) -> String {
+    let world = session.state();
+    let state = world.outcome().code().unwrap();
+    let holding = if world.is_holding { " holding" } else { "" };
+    let note = session.note().map_or("-".to_owned(), |note| {
+        let mut facts = vec![code(note.decision), code(note.effect)];
+        facts.extend(note.evidence_needed.into_iter().map(code));
+        facts.join(",")
+    });
+    format!("{state} now{} {}{holding} note {note}", world.now, code(world.record.side_effect))
+}
+
+/// [`decisions_in`] the opened link, after one Undo, and after the last Redo.
+pub(super) fn lifecycle_decisions(link: &str) -> Result<String, LinkFault> {
+    let (session, _) = opened(Lifecycle::course(), link)?;
+    let (mut undone, mut redone) = (session.clone(), session.clone());
+    undone.back();
+    while redone.forward() {}
+    Ok([session, undone, redone].map(|it| decisions_in(&it)).join("\t"))
 }
 
 /// The outcome in the 3D view, the state and the hold reason.

@@ -7,5 +7,6 @@ mod drills;
 mod hand_ins;
 mod link_summaries;
 mod links;
+mod own_exercises;
 mod polls;
 mod triage;

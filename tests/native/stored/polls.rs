@@ -1,6 +1,5 @@
 //! The stored links and answer codes of class polls count for the same predictions.
 
-use exercises::answer_code;
 use exercises::class::{Poll, PollPage};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -9,7 +8,7 @@ use std::collections::BTreeMap;
 fn assert_counts(link: &str, code: &str, prediction: &str, is_right: bool) {
     let tally = open(link).result(code).tally;
     let counted = tally.piles.iter().find(|pile| pile.names.len() == 1).expect(code);
-    assert_eq!(answer_code(counted.answer).expect(code), prediction, "{link}");
+    assert_eq!(counted.answer.code().expect(code), prediction, "{link}");
     assert_eq!(counted.right, is_right, "{link}: {code}");
 }
 
@@ -19,7 +18,16 @@ fn open(link: &str) -> Poll {
 
 #[test]
 fn version_1_answers_count_for_the_same_prediction() {
-    let rows: Vec<_> = include_str!("../../stored/polls/1/answers.tsv").lines().skip(1).collect();
+    assert_each_row_counts(include_str!("../../stored/polls/1/answers.tsv"));
+}
+
+#[test]
+fn answers_count_for_the_same_prediction_after_a_hold_or_a_side_effect_that_happened() {
+    assert_each_row_counts(include_str!("../../stored/polls/2/operator-decisions.tsv"));
+}
+
+fn assert_each_row_counts(table: &str) {
+    let rows: Vec<_> = table.lines().skip(1).collect();
     assert!(!rows.is_empty());
     for row in rows {
         let fields: Vec<_> = row.split('\t').collect();

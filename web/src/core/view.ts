@@ -1,38 +1,11 @@
 // What crosses between a page and the core of the lifecycle: its values, and what a page may ask.
-import type { Move, PolicyView, StateName } from './types/lifecycle.ts';
+import type { ActionName, GateInputs } from './lifecycle-inputs.ts';
 
 export type * from './types/lifecycle.ts';
 export type { MomentPlace } from './types/machine.ts';
 
-/** What a page can ask of the core; texts that a person typed cross as UTF-8 bytes. */
-export type Action =
-  | Move
-  | 'tick'
-  | 'change_one_byte'
-  | 'restore_body'
-  | 'restore_operation_id'
-  | 'no_candidate'
-  | { clock: number }
-  | { supported: number[] }
-  | { effect_unknown: boolean }
-  | { body: Uint8Array }
-  | { operation_id: string }
-  | { approved: boolean }
-  | { remediation_fixed: boolean }
-  | { candidate: Uint8Array }
-  | { state: StateName };
-
-/** A start; what is left out is the course's. */
-export interface Start {
-  policy?: PolicyView;
-  operation_id?: string;
-  body?: Uint8Array;
-  trace_id?: string;
-  created_at?: number;
-  supported?: number[];
-  /** The name of the side effect, such as "Email sent": one line of up to 60 characters. */
-  side_effect?: string;
-}
+/** One step of the lab: an action's name, or one input with its value. */
+export type Action = ActionName | { [Key in keyof GateInputs]: Pick<GateInputs, Key> }[keyof GateInputs];
 
 export type ErrorCode =
   | 'bad_argument'

@@ -76,6 +76,14 @@ pub trait Linked: Machine + Clone + PartialEq + Debug {
         (version == Self::VERSION).then(|| self.clone())
     }
 
+    /// Returns the first link version that has this action. A link is written with at least the version of each of its actions.
+    fn first_version(_: &Self::Action) -> u32 {
+        1
+    }
+
+    /// Rewrites a stored link that has steps in an earlier encoding. `self` has the link's rules and initial state.
+    fn migrate(&self, _: &mut Link<Self>) {}
+
     /// The configurable rules that a link can carry. Use `()` if the lab has none.
     type Rules: Clone + PartialEq + Debug + Default;
 

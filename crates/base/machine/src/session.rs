@@ -171,12 +171,14 @@ impl<M: Linked> Session<M> {
     pub fn link(&self, options: &str) -> Result<String, LinkFault> {
         let path = self.history.path();
         let ahead = self.history.ahead();
-        let actions = path.iter().chain(&ahead).filter_map(|id| self.history.action(*id).cloned()).collect();
+        let actions: Vec<_> =
+            path.iter().chain(&ahead).filter_map(|id| self.history.action(*id).cloned()).collect();
         let usual = self.own.usual(options);
         let rules = Some(self.lab.rules()).filter(|rules| *rules != usual.rules());
         let start = self.lab.start(&usual);
         let version = if start.is_empty() { self.lab.version() } else { M::WITH_START };
         let version = M::WITH_LABEL.filter(|_| self.label.is_some()).unwrap_or(version);
+        let version = actions.iter().map(M::first_version).fold(version, u32::max);
         let position = path.len() - 1;
         Link::<M> { version, actions, position, options: options.to_owned(), rules, start }
             .write_labelled(self.label())
@@ -187,31 +189,31 @@ impl<M: Linked> Session<M> {
     /// # Errors
     /// The link is invalid, or one of its actions has no effect when replayed. The session is left unchanged.
     pub fn open(&mut self, link: &str) -> Result<String, LinkFault> {
-        let (Link { version, actions, position, options, rules, start }, mut label) =
-            Link::<M>::read_labelled(link)?;
-        let lab = if start.is_empty() && !M::chooses(&options) {
+        let (mut link, mut label) = Link::<M>::read_labelled(link)?;
+        let lab = if link.start.is_empty() && !M::chooses(&link.options) {
             label = label.or_else(|| self.own_label.clone());
             self.own.clone()
         } else {
-            self.own.usual(&options).starting(&start).ok_or(LinkFault::Broken)?
+            self.own.usual(&link.options).starting(&link.start).ok_or(LinkFault::Broken)?
         };
-        let lab = lab.under(rules.unwrap_or_else(|| lab.rules()));
-        let lab = lab.of_version(version).ok_or(LinkFault::Broken)?;
+        let lab = lab.under(link.rules.take().unwrap_or_else(|| lab.rules()));
+        let lab = lab.of_version(link.version).ok_or(LinkFault::Broken)?;
+        lab.migrate(&mut link);
         let mut opened = self.switched_to(lab, label);
         let mut named = MomentId::START;
-        for (done, action) in actions.iter().enumerate() {
+        for (done, action) in link.actions.iter().enumerate() {
             let before = opened.history.here();
             opened.act(action).map_err(|HistoryFull| LinkFault::TooLong)?;
             if opened.history.here() == before {
                 return Err(LinkFault::Broken);
             }
-            if done + 1 == position {
+            if done + 1 == link.position {
                 named = opened.history.here();
             }
         }
         opened.history.jump(named);
         // The steps after the link's position stay in the history, so `forward` can redo them.
         *self = opened;
-        Ok(options)
+        Ok(link.options)
     }
 }

@@ -9,7 +9,6 @@
 mod poll;
 mod tally;
 
-use crate::answer_code;
 use lifecycle::{Answer, Lifecycle, Move, ProspectView, Session, SessionViews as _};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
@@ -86,7 +85,7 @@ impl Question {
 
     /// The version 1 code that a student posts for this answer.
     fn code(&self, answer: Answer) -> String {
-        let input = format!("{} {}", self.text, answer_code(answer).unwrap_or_default());
+        let input = format!("{} {}", self.text, answer.code().unwrap_or_default());
         format!("{MARK}{}", checksum(&input, LENGTH))
     }
 }

@@ -56,31 +56,32 @@ impl Control {
         }
     }
 
-    /// Returns the control that performs an action.
+    /// Returns the control that performs an action. A hold has none, because a goal allows it.
     ///
     /// ```
     /// use exercises::Control;
     /// use lifecycle::{Action, Fixture};
-    /// assert_eq!(Control::of(&Action::Turn(Fixture::Tick)), Control::Clock);
+    /// assert_eq!(Control::of(&Action::Turn(Fixture::Tick)), Some(Control::Clock));
     /// ```
-    pub fn of(action: &Action) -> Self {
+    pub fn of(action: &Action) -> Option<Self> {
         let fixture = match action {
-            Action::ReceiveOnce => return Control::ReceiveOnce,
-            Action::ReceiveCycle => return Control::ReceiveCycle,
-            Action::Redrive => return Control::Redrive,
-            Action::Consume => return Control::Consume,
+            Action::ReceiveOnce => return Some(Control::ReceiveOnce),
+            Action::ReceiveCycle => return Some(Control::ReceiveCycle),
+            Action::Redrive => return Some(Control::Redrive),
+            Action::Consume => return Some(Control::Consume),
+            Action::Hold => return None,
             Action::Turn(fixture) => fixture,
         };
-        match fixture {
+        Some(match fixture {
             Fixture::Tick | Fixture::Clock(_) => Control::Clock,
             Fixture::Supported(_) => Control::Supported,
-            Fixture::OutsideEffect(_) => Control::Effect,
+            Fixture::SideEffect(_) => Control::Effect,
             Fixture::Body(_) | Fixture::ChangeOneByte | Fixture::RestoreBody => Control::Body,
             Fixture::OperationId(_) | Fixture::RestoreOperationId => Control::OperationId,
             Fixture::Approval(_) => Control::Approval,
             Fixture::Remediation(_) => Control::Remediation,
             Fixture::Candidate(_) => Control::Candidate,
             Fixture::State(_) => Control::State,
-        }
+        })
     }
 }

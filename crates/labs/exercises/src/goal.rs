@@ -15,31 +15,9 @@ pub struct Taken {
     pub before: World,
 }
 
-/// An outcome's code in the course's notation, such as `RETRY` or `HELD:expired`. `None` for a changed input or a refused action.
-///
-/// ```
-/// use lifecycle::{Answer, StateName};
-/// assert_eq!(exercises::answer_code(Answer::Moved(StateName::Retry)).as_deref(), Some("RETRY"));
-/// ```
-pub fn answer_code(answer: Answer) -> Option<String> {
-    match answer {
-        Answer::Moved(state) | Answer::Unchanged(state) => Some(state.code().to_owned()),
-        Answer::Held { reason, .. } => Some(format!("HELD:{}", reason.code())),
-        Answer::Turned | Answer::Refused(_) => None,
-    }
-}
-
-/// The message's final state, expressed as the outcome that leads to it.
-pub(crate) fn final_answer(end: &World) -> Answer {
-    match end.record.life.state {
-        lifecycle::State::Held(lifecycle::Hold::Stopped { at, reason }) => Answer::Held { at, reason },
-        state => Answer::Moved(state.name()),
-    }
-}
-
 /// Whether the outcome has this code. A bare `HELD` matches every hold reason.
 fn has_code(answer: Answer, code: &str) -> bool {
-    answer_code(answer).is_some_and(|given| given == code || given.split(':').next() == Some(code))
+    answer.code().is_some_and(|given| given == code || given.split(':').next() == Some(code))
 }
 
 /// A pattern that matches actions. An omitted field matches anything.
@@ -68,7 +46,7 @@ pub struct Pattern {
 impl Pattern {
     /// Whether the action matches this pattern.
     pub fn fits(&self, taken: &Taken, rules: &Rules) -> bool {
-        let control = self.control.is_none_or(|control| Control::of(&taken.action) == control);
+        let control = self.control.is_none_or(|control| Control::of(&taken.action) == Some(control));
         let answer = self.answer.as_ref().is_none_or(|code| has_code(taken.answer, code));
         let tick = self.tick.is_none_or(|tick| taken.before.now == tick);
         control && answer && tick && self.is_stopped(taken, rules)
@@ -130,7 +108,7 @@ impl Goal {
         match self {
             Goal::Some(_) => seen,
             Goal::Never(_) => !seen,
-            Goal::Ends(code) => has_code(final_answer(end), code),
+            Goal::Ends(code) => has_code(end.outcome(), code),
             Goal::Count(Count::TotalReceives(count)) => end.record.life.total_receives == *count,
             Goal::Count(Count::Redrives(count)) => end.record.life.redrives == *count,
             Goal::Predicted | Goal::Said(..) | Goal::Keeps | Goal::Breaks(_) => false,

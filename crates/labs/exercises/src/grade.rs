@@ -3,11 +3,11 @@
 use crate::code::Graded;
 use crate::control::Control;
 use crate::exercise::{Assessment, Criteria, Exercise, assess};
-use crate::goal::{Goal, Taken, answer_code, final_answer};
+use crate::goal::{Goal, Taken};
+use crate::graded_steps;
 use crate::hold::{HoldDecision, HoldStep};
 use crate::level::{Kind, Level, Submission};
 use crate::rubric::{NoteForm, RubricName, RubricPoint, check_note, is_reason};
-use crate::steps;
 use lifecycle::{
     Adversary, EndedView, FINAL_GATES, Invariant, Lifecycle, NoteView, REDRIVE_GATES, ReportView, Rules,
     Session, SessionViews as _, Variant,
@@ -80,7 +80,7 @@ impl Replay {
 
     /// The facts for a decision note, if the run ends on a decision.
     pub(crate) fn decision(&self) -> Option<NoteView> {
-        decision(self.hold.as_ref(), &self.end)
+        self.end.note()
     }
 
     /// Adds a checklist item for the hold reason that the learner chose. Does nothing unless this is a decision note exercise.
@@ -94,17 +94,13 @@ impl Replay {
 
     /// The run's final outcome, in the notation of an `ends` goal.
     pub(crate) fn outcome(&self) -> String {
-        let state = || answer_code(final_answer(self.end.state())).unwrap_or_default();
+        let state = || self.end.state().outcome().code().unwrap_or_default();
         self.hold.as_ref().map_or_else(state, HoldDecision::outcome)
     }
 }
 
 fn answers(taken: &[Taken]) -> Vec<String> {
-    taken.iter().filter_map(|taken| answer_code(taken.answer)).collect()
-}
-
-fn decision(hold: Option<&HoldDecision>, session: &Session) -> Option<NoteView> {
-    hold.map(|hold| hold.note.clone()).or_else(|| session.note())
+    taken.iter().filter_map(|taken| taken.answer.code()).collect()
 }
 
 impl Exercise for Level {
@@ -188,8 +184,8 @@ impl Level {
         let (steps, hold) =
             if self.asks_for_hold() { HoldStep::split(steps) } else { (steps.as_str(), None) };
         let mut taken = Vec::new();
-        for action in steps::read::<Lifecycle>(steps).ok_or(Outside::NotReplayed)? {
-            let control = Control::of(&action);
+        for action in graded_steps::read(steps).ok_or(Outside::NotReplayed)? {
+            let control = Control::of(&action).ok_or(Outside::NotReplayed)?;
             if self.kind != Kind::Trace && !self.allowed.contains(&control) {
                 return Err(Outside::NotAllowed(control));
             }
@@ -205,7 +201,7 @@ impl Level {
             Kind::Play => {}
             Kind::Trace => used = said.len(),
             Kind::Note => {
-                rubric = check_note(&session, decision(hold.as_ref(), &session), &submission.said, note);
+                rubric = check_note(&session, session.note(), &submission.said, note);
             }
             Kind::Rules => {
                 let rules = Rules::read(&submission.said).map_err(|_| Outside::NotReplayed)?;

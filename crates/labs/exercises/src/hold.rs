@@ -1,9 +1,8 @@
-//! The Hold step of an exercise. It is an operator's decision, not a state machine action, so it follows a submission's actions.
+//! The Hold step of an exercise. Only a final hold is graded, so it follows a submission's other steps.
 
 use crate::goal::Goal;
 use crate::level::Level;
-use lifecycle::operator::{Command, HAPPENED_OPTION, HOLD_OPTION, Operator};
-use lifecycle::{NoteView, Session};
+use lifecycle::{Action, Answer, Session, SessionViews as _, SideEffect, World};
 
 /// The outcome that an `ends` goal names for a hold, alone or with a reason: `HOLD:unknown_effect`.
 pub(crate) const OUTCOME: &str = "HOLD";
@@ -27,10 +26,15 @@ impl HoldStep {
         }
     }
 
-    /// The hold that a link's options record.
-    pub(crate) fn from_options(options: &str) -> Option<Self> {
-        let step = if options.contains(HAPPENED_OPTION) { HoldStep::EffectHappened } else { HoldStep::Plain };
-        options.contains(HOLD_OPTION).then_some(step)
+    /// The hold that a run ends with, if any.
+    pub(crate) fn of(end: &World) -> Option<Self> {
+        if !end.is_holding {
+            return None;
+        }
+        Some(match end.record.side_effect {
+            SideEffect::Happened => HoldStep::EffectHappened,
+            SideEffect::None | SideEffect::Unknown => HoldStep::Plain,
+        })
     }
 
     /// Splits a submission's steps into the machine's actions and the hold after them.
@@ -49,19 +53,19 @@ impl HoldStep {
 
     /// Holds the message; `None` unless it is in the DLQ.
     pub(crate) fn run(self, session: &mut Session) -> Option<HoldDecision> {
-        let screen = Operator::default().run(session, &Command::Hold, "").ok()?;
-        let note = screen.note.filter(|_| screen.is_holding)?;
+        if session.act(&Action::Hold).ok()?.answer != Answer::Holding {
+            return None;
+        }
         let reason = match self {
-            HoldStep::Plain => note.evidence_needed.first().map(|reason| reason.code()),
+            HoldStep::Plain => session.note()?.evidence_needed.first().map(|reason| reason.code()),
             HoldStep::EffectHappened => Some(EFFECT_HAPPENED),
         };
-        Some(HoldDecision { note, reason })
+        Some(HoldDecision { reason })
     }
 }
 
 /// A replayed hold.
 pub(crate) struct HoldDecision {
-    pub(crate) note: NoteView,
     /// `effect_happened`, or the code of the first failing gate; `None` when every gate passes.
     reason: Option<&'static str>,
 }

@@ -2,9 +2,10 @@
 
 use crate::control::Control;
 use crate::goal::Goal;
+use crate::graded_steps;
 use crate::hold::HoldStep;
 use crate::steps;
-use lifecycle::{Action, Body, Lifecycle, Record, Rules, World};
+use lifecycle::{Action, Body, Lifecycle, Record, Rules, Session, World};
 use serde::{Deserialize, Serialize};
 
 /// The learner's task in an exercise.
@@ -161,9 +162,11 @@ impl Level {
     /// The learner's steps in a link: those after the exercise's start, up to the link's current position, in link syntax.
     /// Returns `None` if the link is invalid or does not begin with the exercise's starting steps.
     pub fn steps_of(&self, link: &str) -> Option<String> {
-        let done = steps::read_link_to_position::<Lifecycle>(link)?;
-        let mut steps = steps::write::<Lifecycle>(done.actions.strip_prefix(self.begun().ok()?.as_slice())?)?;
-        if let Some(hold) = HoldStep::from_options(&done.options).filter(|_| self.asks_for_hold()) {
+        let mut session = Session::new(self.lab().ok()?);
+        session.open(link).ok()?;
+        let done = graded_steps::of(&session);
+        let mut steps = steps::write::<Lifecycle>(done.strip_prefix(self.begun().ok()?.as_slice())?)?;
+        if let Some(hold) = HoldStep::of(session.state()).filter(|_| self.asks_for_hold()) {
             hold.append_to(&mut steps);
         }
         Some(steps)
@@ -174,6 +177,6 @@ impl Level {
     /// # Errors
     /// [`LevelFault::Steps`].
     pub fn begun(&self) -> Result<Vec<Action>, LevelFault> {
-        steps::read::<Lifecycle>(&self.start.steps).ok_or(LevelFault::Steps)
+        graded_steps::read(&self.start.steps).ok_or(LevelFault::Steps)
     }
 }

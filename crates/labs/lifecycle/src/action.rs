@@ -1,8 +1,8 @@
-//! The lab's actions: moves, which run a lifecycle rule, and fixtures, which change an input.
+//! The lab's actions: moves, which run a lifecycle rule; the operator's hold; and fixtures, which change an input.
 
 use crate::body::Body;
 use crate::gate::Checkpoint;
-use crate::record::{OperationId, OutsideEffect};
+use crate::record::{OperationId, SideEffect};
 use crate::request::{Approval, Remediation};
 use crate::schema::SchemaSet;
 use crate::state::StateName;
@@ -19,14 +19,16 @@ pub enum Action {
     Redrive,
     /// Deliver a redriven message to the handler, after the final gates.
     Consume,
+    /// Decide to leave a QUARANTINED message in the DLQ. Its state and counters do not change.
+    Hold,
     /// Change one of the lab's inputs, such as the clock.
     Turn(Fixture),
 }
 
 impl Action {
-    /// Whether this action runs a lifecycle rule rather than changing an input.
+    /// Whether this action runs a lifecycle rule.
     pub fn is_move(&self) -> bool {
-        !matches!(self, Action::Turn(_))
+        !matches!(self, Action::Hold | Action::Turn(_))
     }
 }
 
@@ -75,8 +77,8 @@ pub enum Fixture {
     Clock(u32),
     /// Set the schema versions that the consumer supports.
     Supported(SchemaSet),
-    /// Set whether the side effects of earlier attempts are known.
-    OutsideEffect(OutsideEffect),
+    /// Set what is known about the side effect of earlier attempts.
+    SideEffect(SideEffect),
     /// Replace the stored body. The original is kept for comparison.
     Body(Body),
     /// Change one byte of the stored body's canonical text.

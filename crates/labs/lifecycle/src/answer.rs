@@ -21,10 +21,29 @@ pub enum Answer {
         /// The gate's reason code.
         reason: HoldReason,
     },
+    /// The operator holds the message, which stays QUARANTINED.
+    #[serde(rename = "hold")]
+    Holding,
     /// An input was set.
     Turned,
     /// The input could not be set, so nothing changed.
     Refused(Refusal),
+}
+
+impl Answer {
+    /// Returns the outcome in the DLQ chapter's notation, such as `RETRY` or `HELD:expired`. Only a move's outcome has one.
+    ///
+    /// ```
+    /// use lifecycle::{Answer, StateName};
+    /// assert_eq!(Answer::Moved(StateName::Retry).code().as_deref(), Some("RETRY"));
+    /// ```
+    pub fn code(self) -> Option<String> {
+        match self {
+            Answer::Moved(state) | Answer::Unchanged(state) => Some(state.code().to_owned()),
+            Answer::Held { reason, .. } => Some(["HELD:", reason.code()].concat()),
+            Answer::Holding | Answer::Turned | Answer::Refused(_) => None,
+        }
+    }
 }
 
 /// The reason that an input could not be set.

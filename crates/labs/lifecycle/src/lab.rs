@@ -52,11 +52,13 @@ impl Lifecycle {
     /// Applies `action` to `world` in place, passing each event to `emit`.
     pub fn act(&self, world: &mut World, action: &Action, emit: &mut impl FnMut(Event)) -> Answer {
         let rules = &self.rules;
-        match action {
+        let held = world.is_holding.then(|| world.clone());
+        let answer = match action {
             Action::ReceiveOnce => world.receive_once(rules, emit),
             Action::ReceiveCycle => world.receive_cycle(rules, emit),
             Action::Redrive => world.redrive(rules, emit),
             Action::Consume => world.consume(rules, emit),
+            Action::Hold => world.hold(),
             Action::Turn(fixture) => match set(world, fixture) {
                 Ok(()) => {
                     emit(Event { what: EventKind::Turned, after: Mark::of(&world.record.life) });
@@ -64,7 +66,11 @@ impl Lifecycle {
                 }
                 Err(refusal) => Answer::Refused(refusal),
             },
+        };
+        if held.is_some_and(|held| held != *world) {
+            world.is_holding = false;
         }
+        answer
     }
 }
 
@@ -74,7 +80,7 @@ pub(crate) fn set(world: &mut World, fixture: &Fixture) -> Result<(), Refusal> {
         Fixture::Tick => world.now = world.now.checked_add(1).ok_or(Refusal::LastTick)?,
         Fixture::Clock(now) => world.now = *now,
         Fixture::Supported(supported) => world.supported = supported.clone(),
-        Fixture::OutsideEffect(effect) => record.outside_effect = *effect,
+        Fixture::SideEffect(effect) => record.side_effect = *effect,
         Fixture::Body(body) => record.body = body.clone(),
         Fixture::ChangeOneByte => {
             record.body = record.body.with_one_byte_changed().ok_or(Refusal::NoByteToChange)?;

@@ -1,12 +1,12 @@
 //! The lifecycle of one message: states, gates, budgets and body hash. Outcomes match the DLQ chapter's Python state machine.
 //!
 //! A failing message is retried until its receive budget is exhausted. It is then QUARANTINED (moved to the dead-letter queue,
-//! or DLQ), and an operator decides whether to [hold it](operator) or redrive it. A redrive must pass
+//! or DLQ), and an operator decides whether to [hold it](Action::Hold) or redrive it. A redrive must pass
 //! [eight gates](REDRIVE_GATES), or safety checks, and [five final gates](FINAL_GATES) run before the message is consumed.
 //! If a gate refuses, the message is HELD.
 //!
-//! An [`Action`] is either a [`Move`], which runs a lifecycle rule (receive, redrive, consume), or a [`Fixture`], which
-//! changes an input such as the clock or the approval.
+//! An [`Action`] is a [`Move`], which runs a lifecycle rule (receive, redrive, consume); the operator's hold; or a [`Fixture`],
+//! which changes an input such as the clock or the approval.
 //!
 //! The crate does *not* model a broker, persistence, authorization or exactly-once delivery.
 //!
@@ -37,6 +37,8 @@
 //!   every state on full records and compares each outcome.
 //! - **Approval, remediation and the candidate body are fixtures.** The chapter passes them as arguments to `redrive`. Here,
 //!   setting each one is a separate, visible step before the redrive.
+//! - **A hold and "already happened" are steps of the history, but add nothing to the chapter's rules.** No rule reads a hold,
+//!   and the Known effect gate treats a side effect that happened like an unknown one. So the model checker has neither.
 //! - **An evaluated gate keeps its inputs.** After a redrive, the gate table shows the inputs at that time and the controls
 //!   show the current ones. Changing the clock later must not rewrite why a message was refused.
 //! - **Every receive checks identity and body**, so a receive cycle is exactly a sequence of single receives. Only a fixture
@@ -107,7 +109,7 @@ pub use link_codec::{Link, MAX_SIDE_EFFECT_CHARS};
 pub use policy::Policy;
 pub use prospect::Prospect;
 pub use reason::HoldReason;
-pub use record::{MAX_OPERATION_ID_BYTES, OperationId, OperationIdTooLong, OutsideEffect, Record};
+pub use record::{MAX_OPERATION_ID_BYTES, OperationId, OperationIdTooLong, Record, SideEffect};
 pub use request::{Approval, RedriveRequest, Remediation};
 pub use rules::{Rules, Variant, VariantSet};
 pub use schema::{BodySchema, MAX_SCHEMAS, SchemaSet};

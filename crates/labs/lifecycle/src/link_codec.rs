@@ -7,11 +7,12 @@
 //! |---|---|---|
 //! | `STEPS`, joined by `~` | `o`, `c` | Receive once; run a receive cycle |
 //! | | `d`, `k` | Redrive; consume |
+//! | | `hold` | The operator holds the message in the DLQ |
 //! | | `t`, `t3`, `n11` | Advance the clock by one tick, or by three; set it to 11 |
 //! | | `s1-2` | The consumer supports schemas 1 and 2. `s` alone means none. |
 //! | | `a`, `w` | Approve; withdraw the approval |
 //! | | `f`, `g` | Mark the cause as fixed; as not fixed |
-//! | | `u`, `v` | The side effect is unknown; it is ruled out |
+//! | | `u`, `v`, `happened` | The side effect is unknown; it is ruled out; it already happened |
 //! | | `iTEXT`, `j` | Change the operation ID; restore it |
 //! | | `bTEXT`, `x`, `y` | Replace the body; change one byte of it; restore it |
 //! | | `eTEXT`, `h` | Offer a candidate body; withdraw it |
@@ -20,8 +21,6 @@
 //! | | `p` | Predict first |
 //! | | `h`, `s` | Hide the diagram; hide the forecast |
 //! | | `f`, `q` | Open in Free play; ask the timeout case of this message. A page that lacks them opens the same run. |
-//! | | `o` | The operator holds the message |
-//! | | `e` | The side effect already happened; use it with the step `u` |
 //! | `RULES`, joined by `~` | `p3-1-12` | Receive budget (1 to 255), redrive budget (0 to 255) and TTL |
 //! | | `r58`, `f2` | Redrive gates 5 and 8 are off; the second final gate (5, Age) is off |
 //! | | `va`, `vt`, `vb`, `vq` | A rule variant that the course forbids: a redrive resets the age, resets the total receives or replaces the body with the candidate; a failed consume returns to the DLQ. `vat` combines two. |
@@ -42,22 +41,25 @@
 //!
 //! - Version 1 has actions on a built-in message.
 //! - Version 2 adds `START`. **Its operation ID and body are readable in the link.**
-//! - Version 3 adds the options `o` and `e`, which an older page would drop silently.
 //! - Version 4 adds `NAME`, the session's [label](machine::Session::label).
+//! - Version 5 adds the steps `hold` and `happened`.
+//!
+//! Stored links of versions 3 and 4 have two options in place of those steps. `o` is read as a `hold` at `POSITION`, and `e`
+//! makes the last `u` before `POSITION` a `happened`, unless a `v` follows it there.
 
 use crate::action::{Action, Fixture};
 use crate::body::Body;
 use crate::gate::{Checkpoint, GateSet};
 use crate::lab::{Lifecycle, set};
 use crate::policy::Policy;
-use crate::record::{OperationId, OutsideEffect, Record};
+use crate::record::{OperationId, Record, SideEffect};
 use crate::request::{Approval, Remediation};
 use crate::rules::{Rules, Variant};
 use crate::schema::{MAX_SCHEMAS, SchemaSet};
 use crate::state::StateName;
 use crate::world::World;
 use base64ct::{Base64UrlUnpadded, Encoding as _};
-use machine::{LinkFault, Linked, number};
+use machine::{LinkFault, Linked, Machine as _, number};
 use std::fmt::Write as _;
 use std::num::NonZeroU8;
 
@@ -76,9 +78,7 @@ pub type Link = machine::Link<Lifecycle>;
 impl Linked for Lifecycle {
     const LAB: &'static str = "lifecycle";
 
-    /// Version 2 adds a custom message, version 3 adds the [operator](crate::operator)'s options, and version 4 adds the name
-    /// of the side effect.
-    const VERSION: u32 = 4;
+    const VERSION: u32 = 5;
 
     const WITH_LABEL: Option<u32> = Some(4);
 
@@ -96,6 +96,30 @@ impl Linked for Lifecycle {
 
     fn of_version(&self, _: u32) -> Option<Self> {
         Some(self.clone())
+    }
+
+    fn first_version(action: &Action) -> u32 {
+        match action {
+            Action::Hold | Action::Turn(Fixture::SideEffect(SideEffect::Happened)) => 5,
+            _ => 1,
+        }
+    }
+
+    fn migrate(&self, link: &mut Link) {
+        let done = &mut link.actions[..link.position];
+        if link.options.contains(STORED_HAPPENED) {
+            let last = done.iter_mut().rfind(|action| matches!(action, Action::Turn(Fixture::SideEffect(_))));
+            if let Some(Action::Turn(Fixture::SideEffect(effect @ SideEffect::Unknown))) = last {
+                *effect = SideEffect::Happened;
+            }
+        }
+        if link.options.contains(STORED_HOLD) {
+            let world = done.iter().fold(self.initial(), |world, action| self.apply(&world, action).state);
+            if world.can_hold() && !world.is_holding {
+                link.actions.insert(link.position, Action::Hold);
+                link.position += 1;
+            }
+        }
     }
 
     fn chooses(options: &str) -> bool {
@@ -163,6 +187,12 @@ impl Linked for Lifecycle {
 
 /// The link option that selects an AI agent's tool call as the message.
 const AGENT: char = 'a';
+
+/// The option of a stored link that stands for the step `hold`.
+const STORED_HOLD: char = 'o';
+
+/// The option of a stored link that stands for the step `happened`.
+const STORED_HAPPENED: char = 'e';
 
 /// The maximum length of a side effect's name, in characters (Unicode scalar values).
 pub const MAX_SIDE_EFFECT_CHARS: usize = 60;
@@ -266,6 +296,7 @@ fn push_step(action: &Action, text: &mut String) {
         Action::ReceiveCycle => return text.push('c'),
         Action::Redrive => return text.push('d'),
         Action::Consume => return text.push('k'),
+        Action::Hold => return text.push_str("hold"),
         Action::Turn(fixture) => fixture,
     };
     match fixture {
@@ -280,8 +311,9 @@ fn push_step(action: &Action, text: &mut String) {
                 let _ = write!(text, "{between}{version}");
             }
         }
-        Fixture::OutsideEffect(OutsideEffect::Unknown) => text.push('u'),
-        Fixture::OutsideEffect(OutsideEffect::Known) => text.push('v'),
+        Fixture::SideEffect(SideEffect::Unknown) => text.push('u'),
+        Fixture::SideEffect(SideEffect::None) => text.push('v'),
+        Fixture::SideEffect(SideEffect::Happened) => text.push_str("happened"),
         Fixture::Body(body) => push_text('b', body.canonical(), text),
         Fixture::ChangeOneByte => text.push('x'),
         Fixture::RestoreBody => text.push('y'),
@@ -315,14 +347,17 @@ fn read_step(code: char, value: &str) -> Result<Action, LinkFault> {
         ('c', "") => return Ok(Action::ReceiveCycle),
         ('d', "") => return Ok(Action::Redrive),
         ('k', "") => return Ok(Action::Consume),
+        // `hold` and `happened` are words, as in an exercise's steps.
+        ('h', "old") => return Ok(Action::Hold),
+        ('h', "appened") => Fixture::SideEffect(SideEffect::Happened),
         ('t', "") => Fixture::Tick,
         ('n', now) => Fixture::Clock(number(now)?),
         ('s', "") => Fixture::Supported(SchemaSet::default()),
         ('s', versions) if versions.split('-').count() <= MAX_SCHEMAS => {
             Fixture::Supported(versions.split('-').map(number).collect::<Result<_, _>>()?)
         }
-        ('u', "") => Fixture::OutsideEffect(OutsideEffect::Unknown),
-        ('v', "") => Fixture::OutsideEffect(OutsideEffect::Known),
+        ('u', "") => Fixture::SideEffect(SideEffect::Unknown),
+        ('v', "") => Fixture::SideEffect(SideEffect::None),
         ('b', text) => Fixture::Body(body(text)?),
         ('x', "") => Fixture::ChangeOneByte,
         ('y', "") => Fixture::RestoreBody,

@@ -8,7 +8,7 @@ use crate::action::{Action, Fixture, Move};
 use crate::answer::Answer;
 use crate::body::Body;
 use crate::lab::Lifecycle;
-use crate::record::{OperationId, OutsideEffect};
+use crate::record::{OperationId, SideEffect};
 use crate::request::{Approval, Remediation};
 use crate::schema::{BodySchema, SchemaSet};
 use crate::state::StateName;
@@ -59,9 +59,9 @@ impl Control {
                 Approval::Granted => Approval::Missing,
                 Approval::Missing => Approval::Granted,
             }),
-            Control::Effect => Fixture::OutsideEffect(match record.outside_effect {
-                OutsideEffect::Known => OutsideEffect::Unknown,
-                OutsideEffect::Unknown => OutsideEffect::Known,
+            Control::Effect => Fixture::SideEffect(match record.side_effect {
+                SideEffect::None => SideEffect::Unknown,
+                SideEffect::Unknown | SideEffect::Happened => SideEffect::None,
             }),
             Control::Clock => {
                 let created_at = record.life.created_at;
@@ -203,6 +203,6 @@ fn order(answer: Answer) -> (u8, u8) {
         Answer::Moved(state) => (0, state as u8),
         Answer::Unchanged(state) => (1, state as u8),
         Answer::Held { reason, .. } => (2, reason as u8),
-        Answer::Turned | Answer::Refused(_) => (3, 0),
+        Answer::Holding | Answer::Turned | Answer::Refused(_) => (3, 0),
     }
 }

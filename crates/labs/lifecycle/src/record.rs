@@ -2,6 +2,7 @@
 
 use crate::body::Body;
 use crate::life::Life;
+use serde::Serialize;
 use std::sync::Arc;
 
 /// The maximum length of an operation ID, in UTF-8 bytes.
@@ -42,13 +43,17 @@ impl OperationId {
     }
 }
 
-/// Whether the side effects of earlier attempts, such as a charge in a downstream system, are known.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum OutsideEffect {
-    /// Any side effect of an earlier attempt is accounted for, so the Known effect gate passes.
-    Known,
-    /// A side effect may have happened. The operator's finding that one did happen is also stored as this value.
+/// The side effect of earlier attempts, such as a charge in a downstream system. Only `none` passes gate 4 (Known effect).
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum SideEffect {
+    /// No earlier attempt took effect.
+    None,
+    /// It is unknown whether an earlier attempt took effect.
     Unknown,
+    /// An earlier attempt took effect, so a redrive would duplicate it. The gate has one reason code, `unknown_effect`, for this too.
+    Happened,
 }
 
 /// A message with its state and counters.
@@ -68,8 +73,8 @@ pub struct Record {
     pub trace_id: Arc<str>,
     /// The state, creation time and counters, which the rules update.
     pub life: Life,
-    /// Whether the side effects of earlier attempts are known.
-    pub outside_effect: OutsideEffect,
+    /// What is known about the side effect of earlier attempts.
+    pub side_effect: SideEffect,
 }
 
 impl Record {
@@ -82,7 +87,7 @@ impl Record {
             body,
             trace_id: trace_id.into(),
             life: Life::new(created_at),
-            outside_effect: OutsideEffect::Known,
+            side_effect: SideEffect::None,
         }
     }
 

@@ -8,11 +8,11 @@ use crate::gate::{Checkpoint, Gate};
 use crate::gates::Verdict;
 use crate::life::{Beat, Life, Mark};
 use crate::policy::Policy;
-use crate::record::{OutsideEffect, Record};
+use crate::record::{Record, SideEffect};
 use crate::request::{Approval, RedriveRequest, Remediation};
 use crate::rules::{Rules, Variant};
 use crate::schema::SchemaSet;
-use crate::state::StateName;
+use crate::state::{Hold, State, StateName};
 
 /// The lab's complete state: the message and its environment.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -29,6 +29,8 @@ pub struct World {
     pub redrive_trial: Option<Trial>,
     /// The results of the last evaluation of the final gates.
     pub consume_trial: Option<Trial>,
+    /// Whether the operator holds the message. The next change to anything else ends the hold.
+    pub is_holding: bool,
 }
 
 /// The results of one evaluation of a checkpoint's gates, with their inputs at that time.
@@ -55,7 +57,30 @@ impl World {
             request: RedriveRequest::default(),
             redrive_trial: None,
             consume_trial: None,
+            is_holding: false,
         }
+    }
+
+    /// Returns the message's state as the outcome that leads to it, which includes the reason if a gate refused.
+    pub fn outcome(&self) -> Answer {
+        match self.record.life.state {
+            State::Held(Hold::Stopped { at, reason }) => Answer::Held { at, reason },
+            state => Answer::Moved(state.name()),
+        }
+    }
+
+    /// Whether the operator can hold the message, which requires it to be in the DLQ.
+    pub(crate) fn can_hold(&self) -> bool {
+        self.record.life.state == State::Quarantined
+    }
+
+    /// Records the operator's decision not to redrive.
+    pub(crate) fn hold(&mut self) -> Answer {
+        if !self.can_hold() {
+            return Answer::Unchanged(self.record.life.state.name());
+        }
+        self.is_holding = true;
+        Answer::Holding
     }
 
     /// Collects the evidence for the redrive gates. In the lab every fact is known.
@@ -69,7 +94,7 @@ impl World {
             approved: Fact::Known(self.request.approval == Approval::Granted),
             remediation_fixed: Fact::Known(self.request.remediation == Remediation::Fixed),
             schema_supported: Fact::Known(self.supported.supports(self.request.body_to_run(record).schema())),
-            effect_known: Fact::Known(record.outside_effect == OutsideEffect::Known),
+            effect_known: Fact::Known(record.side_effect == SideEffect::None),
             age: Fact::Known(record.life.age(self.now)),
             ttl: Fact::Known(i64::from(policy.ttl)),
             operation_id_intact: Fact::Known(record.operation_id_intact()),

@@ -15,10 +15,12 @@ export type ActionView =
   | 'receive_cycle'
   | 'redrive'
   | 'consume'
+  | 'hold'
   | 'tick'
   | { clock: number }
   | { supported: SchemaSet }
   | { effect_unknown: boolean }
+  | 'effect_happened'
   | { body: BodySchema }
   | 'change_one_byte'
   | 'restore_body'
@@ -58,6 +60,7 @@ export type Answer =
       reason: HoldReason;
     };
   }
+  | 'hold'
   | 'turned'
   | { refused: Refusal };
 
@@ -301,14 +304,8 @@ export type LabScreen = {
   can_undo: boolean;
   /** Every step of every branch. */
   moments: Array<MomentView>;
-  /** The numbers of the steps at which the operator decided to hold the message. */
-  holds: Array<number>;
-  /** The numbers of the steps that set the side effect to "already happened". */
-  happened: Array<number>;
   /** The note for the last decision, if any. For an operator's hold, its `decision` is QUARANTINED. */
   note: NoteView | null;
-  /** What was known about the side effect at the time of that decision. */
-  note_effect: SideEffect;
   /** What to do next. */
   guide: Guide;
   /** The phase of the course's example. */
@@ -444,6 +441,8 @@ export type NoteView = {
   remaining: LeftView;
   /** The reason codes of the gates that still fail, starting with the gate that refused the message, if one did. */
   evidence_needed: Array<HoldReason>;
+  /** What was known about the side effect at the time of the decision. */
+  effect: SideEffect;
   /** Whether the link to the current step contains a custom body, which sharing the link would reveal. */
   link_tells_body: boolean;
 };
@@ -509,7 +508,9 @@ export type RecordView = {
   total_receives: number;
   /** The number of redrives so far. */
   redrives: number;
-  /** Whether the side effect of an earlier attempt is unknown. */
+  /** What is known about the side effect of earlier attempts. */
+  effect: SideEffect;
+  /** The DLQ chapter's flag for gate 4 (Known effect): true unless `effect` is `none`. */
   effect_unknown: boolean;
   /** The stored body. */
   body: BodyView;
@@ -537,7 +538,7 @@ export type RequestView = {
 /** The schema versions a consumer supports, in ascending order. */
 export type SchemaSet = Array<number>;
 
-/** The side effect of earlier attempts, according to the downstream system. Only `None` passes gate 4 (Known effect). */
+/** The side effect of earlier attempts, such as a charge in a downstream system. Only `none` passes gate 4 (Known effect). */
 export type SideEffect = 'none' | 'unknown' | 'happened';
 
 /** A message's state without the hold reason, named as in the course. */
@@ -545,7 +546,12 @@ export type StateName = 'READY' | 'RETRY' | 'QUARANTINED' | 'HELD' | 'REDRIVEN' 
 
 /** An action's outcome and events, with the view of the lab afterward. */
 export type StepView = {
-  /** The action's outcome. */
+  /**
+   * The outcome as the DLQ chapter prints it, such as `REDRIVEN` or `HELD:expired`. After a hold or a changed input, it is
+   * the message's state.
+   */
+  outcome: StateName | `HELD:${HoldReason}`;
+  /** The outcome as data. */
   answer: Answer;
   /** The events emitted, in order. */
   events: Array<Event>;

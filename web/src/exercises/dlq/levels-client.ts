@@ -64,7 +64,7 @@ export class LevelsEngine {
   note(level: Level, link: string): NoteView | null {
     const lab = this.lab(level);
     lab.run({ open: link });
-    return lab.run('hold').note;
+    return lab.run({ act: 'hold' }).note;
   }
 
   /** `reason` is the hold reason of a note. */

@@ -32,17 +32,16 @@ export class Trace {
   constructor(level: Level, home: string, lab: () => LifecycleEngine) {
     // They choose the message, if it is an agent's tool call.
     const options = fieldOf(home, 'options');
-    const whole = lab();
-    whole.open(withSteps(home, [stepsOf(home), level.trace].filter(Boolean).join('~'), options));
+    const whole = lab().run({ open: withSteps(home, [stepsOf(home), level.trace].filter(Boolean).join('~'), options) });
     const walker = lab();
-    walker.open(home);
-    const here = () => withSteps(home, stepsOf(walker.link('')), options);
-    const moves = walker.view().moves.map(({ name }) => name);
-    for (const { action } of whole.timeline().slice(walker.timeline().length)) {
+    let screen = walker.run({ open: home });
+    const here = () => withSteps(home, stepsOf(screen.link ?? ''), options);
+    const moves = screen.view.moves.map(({ name }) => name);
+    for (const { action } of whole.moments.slice(screen.moments.length)) {
       const move = moves.find((name) => name === action);
       if (move) this.questions.push({ move, before: here(), prospects: walker.prospects(move) });
       // Bodies are the one thing that a timeline does not tell; a trace has none.
-      if (action !== null) walker.act(action as Action);
+      if (action !== null) screen = walker.run({ act: action as Action });
     }
     this.#end = here();
   }

@@ -34,7 +34,7 @@ function rows(text: ToolsText): [name: string, value: (view: View) => string][] 
     [record.operationId, (view) => view.record.operation_id],
     [record.body, (view) => view.record.body.canonical],
     [record.hash, (view) => view.record.body.hash],
-    [record.effect, (view) => text.facts.effect(!view.record.effect_unknown)],
+    [record.effect, ({ record }) => (record.effect === 'happened' ? text.timeline.done('effect_happened') : text.facts.effect(!record.effect_unknown))],
     [gates.names.approval, ({ request }) => text.facts.approved(request.approved)],
     [gates.names.remediation, ({ request }) => text.facts.remediation(request.remediation_fixed)],
     [text.controls.candidate, ({ request }) => request.candidate?.canonical ?? text.controls.none],

@@ -3,7 +3,7 @@
 // The JSON note has version 2: the evidence at the decision, plus `effect` (`none`, `unknown` or `happened`), `decided_by` and `link`.
 // After a Hold, `decision` is `QUARANTINED`. The body, and a link that reveals it, are included only on request. `effect_name` is
 // present if the scenario names its side effect. Older notes have no `version`.
-import type { HoldReason, NoteView, SideEffect, StateName, View } from '../../core/view.ts';
+import type { HoldReason, NoteView, StateName, View } from '../../core/view.ts';
 import type { Remarks, Written } from '../../ui/note.ts';
 import type { ToolsText } from '../../ui/text/tools.ts';
 import { heldCode } from './code.ts';
@@ -12,8 +12,6 @@ import { where } from './stop.ts';
 /** What a note is written from. */
 interface Known {
   note: NoteView;
-  /** What was known about the earlier attempts at the decision. */
-  effect: SideEffect;
   /** The author's name for the side effect. */
   effectName: string | null | undefined;
   view: View;
@@ -33,7 +31,7 @@ function lines(known: Known, text: ToolsText): [title: string, value: string][] 
     .filter(({ handler }) => handler === 'rejected')
     .map(({ supported, schema }) => words.failedOn(set(supported), schema ?? text.record.noSchema));
   const decided: Partial<Record<StateName, string>> = { QUARANTINED: words.onHold };
-  const needed = (code: HoldReason) => `${code}: ${code === 'unknown_effect' && known.effect === 'happened' ? words.reconcile : text.answer.next[code]}`;
+  const needed = (code: HoldReason) => `${code}: ${code === 'unknown_effect' && note.effect === 'happened' ? words.reconcile : text.answer.next[code]}`;
   const all: [string, string][] = [
     [words.decision, hold ? words.held(heldCode(hold.reason), where(hold.at, view, text)) : (decided[note.decision] ?? words.redriven(note.state))],
     [words.find, note.evidence_needed.map(needed).join('\n') || words.nothing],
@@ -44,7 +42,7 @@ function lines(known: Known, text: ToolsText): [title: string, value: string][] 
     [words.failed, [...new Set(rejected)].join('; ') || words.noneFailed],
     [words.receives, words.receivesAt(receives.length, receives.map(({ at }) => at).join(', '))],
     [words.poison, note.poison ? words.isPoison(note.policy.receive_budget) : words.notPoison],
-    [words.effect, words.effects[known.effect]],
+    [words.effect, words.effects[note.effect]],
     [words.decidedBy, words.approval(note.approved, remarks.name.trim())],
     [words.remediation, words.fixed(note.remediation_fixed, set(note.supported), note.covered)],
     [text.record.age, text.record.ageOf(note.age, note.policy.ttl)],
@@ -66,7 +64,7 @@ function json(known: Known): string {
   const body = remarks.includeBody ? { body: view.record.body.canonical } : {};
   const name = remarks.name.trim();
   const decided_by = name === '' ? null : { name, proved: false };
-  return `${JSON.stringify({ version: 2, ...facts, effect: known.effect, effect_name: known.effectName ?? undefined, decided_by, ...body, link: linkOf(known) || null }, null, 2)}\n`;
+  return `${JSON.stringify({ version: 2, ...facts, effect_name: known.effectName ?? undefined, decided_by, ...body, link: linkOf(known) || null }, null, 2)}\n`;
 }
 
 const fileName = ({ note }: Known): string => `decision-${note.operation_id.replace(/[^A-Za-z0-9_-]+/g, '-').slice(0, 60)}-${note.decided_at}`;

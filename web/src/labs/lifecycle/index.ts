@@ -3,7 +3,7 @@ export { answerCode } from './code.ts';
 export { LifecycleEngine } from './lifecycle-client.ts';
 export type { LifecycleLabElement } from './lifecycle-lab.ts';
 export { optionsIn, withOptions } from './link-options.ts';
-export { COURSE, scenarioOf, withSteps } from './scenario/link.ts';
+export { COURSE, scenarioOf, withEffectHappened, withEffectUnknown, withSteps } from './scenario/link.ts';
 export { stepsOf } from './steps.ts';
 export { otherViews } from './views.ts';
 export { labWords } from './words.en.ts';

@@ -335,7 +335,7 @@ export class LifecycleLabElement extends LabShell {
     if (firstDecision?.closeCopy) return firstDecision.closeCopy;
     if (attempt && !attempt.isExploring) return attempt.undo;
     // An exercise cannot be undone beyond its start.
-    const isAtStart = this.allowed && this.#run.step === this.#firstStep && !screen.is_holding;
+    const isAtStart = this.allowed && this.#run.step === this.#firstStep;
     return screen.can_undo && !isAtStart ? this.#run.back : undefined;
   }
 

@@ -129,7 +129,7 @@ export type PanelName = keyof ToolsText['tabs']['names'];
 export type DialogName = 'keys' | 'editor' | 'scenario';
 
 export function history({ screen, run, text, words, sectionRole, focusOn }: PanelContext): TemplateResult {
-  const steps = stepsOf(screen.moments, text, (step) => stepLabel(step, screen, text, words));
+  const steps = stepsOf(screen.moments, text, (step) => stepLabel(step, text, words));
   // The line has one tab stop, the current step, so the focus follows it.
   const going = (go: () => void) => {
     go();
@@ -197,11 +197,10 @@ export function decisionNote({ screen, run, text, openPanel }: PanelContext): Te
     ? write(
         {
           note,
-          effect: screen.note_effect,
           effectName: screen.side_effect,
           view: screen.view,
           remarks,
-          address: run.noteLink && address(run.noteLink),
+          address: run.link && address(run.link),
         },
         text,
       )

@@ -12,20 +12,11 @@ import type { LabWords } from './words.en.ts';
 
 /** What happened last. It is also the `answer` of the step event. */
 export type Last =
-  | 'start'
-  | 'restarted'
-  | 'hold'
-  | 'not_in_dlq'
-  | { arrived: MomentView }
-  | { refusal: Refused }
-  | { turned: Action }
-  | Exclude<Answer, 'turned'>;
+  'start' | 'restarted' | 'not_in_dlq' | { arrived: MomentView } | { refusal: Refused } | { turned: Action } | Exclude<Answer, 'turned'>;
 
-/** A step's name, with what the operator recorded there. */
-export function stepLabel(step: MomentView, { happened, holds }: LabScreen, text: Text, words: LabWords): string {
-  const name = happened.includes(step.number) ? words.effects.happened : stepName(step, text);
-  return holds.includes(step.number) ? `${name} › ${text.actions.hold}` : name;
-}
+/** A step's name. A side effect that happened has the scenario's own words. */
+export const stepLabel = (step: MomentView, text: Text, words: LabWords): string =>
+  step.action === 'effect_happened' ? words.effects.happened : stepName(step, text);
 
 export function describeForecast({ name, answer, transition: { refused_by } }: Forecast, text: Text): string {
   const move = text.moves[name];
@@ -65,7 +56,7 @@ function awaitedWork({ path }: LabScreen): number | undefined {
 
 /** Gate 3 has two inputs. Like its card, this names the schema first, because only a deployed fix can be confirmed. */
 function causeOf({ at, reason }: HoldView, screen: LabScreen, { answer }: Text, words: LabWords): string {
-  if (reason === 'unknown_effect' && screen.note_effect === 'happened') return `${words.effectAdvice.happened}\n${words.oneCode}`;
+  if (reason === 'unknown_effect' && screen.note?.effect === 'happened') return `${words.effectAdvice.happened}\n${words.oneCode}`;
   if (reason === 'not_quarantined' && screen.refusal)
     return words.notQuarantined(screen.refusal.from, answer.why[reason], awaitedWork(screen));
   if (rowsAt(at, screen.view).some(({ fact, verdict }) => verdict === 'stopped' && 'body' in fact && fact.body.stored))
@@ -115,7 +106,7 @@ function describe(last: Last, screen: LabScreen, next: string, text: Text, words
   if (harm) return harm;
   // A class predicts from a link, whose last action would give the outcome away; a replay must name each step.
   if (typeof last === 'object' && 'arrived' in last && last.arrived.action && (screen.answer === 'turned' || (next && !screen.answer))) {
-    return `${text.timeline.at(stepLabel(last.arrived, screen, text, words))} ${next}`;
+    return `${text.timeline.at(stepLabel(last.arrived, text, words))} ${next}`;
   }
   if (isPlaced(screen)) return words.placed(record.state);
   if (screen.task === 'receive' && record.receives_this_cycle)

@@ -52,8 +52,6 @@ export class LabRun {
   playback: Playback | undefined;
   /** Another branch beside the current one. */
   compared: CompareView | undefined;
-  /** A link that opens with the current note. */
-  noteLink = '';
   readonly predictions: Predictions<Move, ProspectView>;
   readonly noteDraft: NoteDraft<NoteView>;
 
@@ -93,10 +91,11 @@ export class LabRun {
   }
 
   readonly hold = (): void => {
-    if (this.screen?.can_hold) this.#send('hold', 'hold');
+    if (this.screen?.can_hold) this.#send({ act: 'hold' }, 'hold');
   };
 
-  readonly effectHappened = (): void => this.#send('effect_happened', { turned: { effect_unknown: true } });
+  /** Step events report this in the chapter's terms, where gate 4 has one flag. */
+  readonly effectHappened = (): void => this.#send({ act: 'effect_happened' }, { turned: { effect_unknown: true } });
 
   readonly rewind = (): void => this.#send('rewind');
 
@@ -215,8 +214,6 @@ export class LabRun {
   }
 
   #show(screen: LabScreen): void {
-    // A later link no longer carries a hold.
-    if (screen.is_holding || !screen.note || !screen.holds.includes(screen.note.moment)) this.noteLink = screen.link ?? '';
     if (screen.link) this.home = withSteps(screen.link);
     this.screen = screen;
     this.compared = undefined;

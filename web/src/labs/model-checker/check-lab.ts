@@ -3,7 +3,7 @@
 // The diagram's link is the only record of the rules, so the switches, the verdict and the diagram cannot disagree.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { COURSE, LifecycleEngine, type LifecycleLabElement, otherViews, withSteps } from '../lifecycle/index.ts';
+import { COURSE, LifecycleEngine, type LifecycleLabElement, otherViews, withEffectHappened, withSteps } from '../lifecycle/index.ts';
 import type { Report, Run } from '../../core/report.ts';
 import { type Fault, tell } from '../../ui/lab.ts';
 import { fieldOf } from '../../core/links.ts';
@@ -15,7 +15,7 @@ import { takeaway } from '../../ui/shell/takeaway.ts';
 import { type CheckContext, mainRun } from './findings.ts';
 import { FINAL } from './gates.ts';
 import { invariantsPanel } from './invariants.ts';
-import { asLink, atEnd, atStart, emptyRun, rulesIn, withEffect } from './links.ts';
+import { asLink, atEnd, atStart, emptyRun, rulesIn } from './links.ts';
 import { necessity } from './necessity.ts';
 import { gatesPanel, modelPanel } from './rule-panels.ts';
 import { course, type RuleChoice, written } from './rules.ts';
@@ -118,9 +118,7 @@ export class CheckLabElement extends LabShell {
     const choice = rulesIn(link);
     const finish = (rules: RuleChoice) => () => {
       this.isRestored = rules === course;
-      // Before the step that records it, only the opened link has the side effect.
-      const run = fieldOf(link, 'steps') === fieldOf(this.opened.link, 'steps') ? this.opened.link : link;
-      this.opened = { link: atEnd(run, rules) };
+      this.opened = { link: atEnd(link, rules) };
     };
     if (written(choice) === written(course)) {
       const run = this.subject ? () => this.#choose({ consumeOff: FINAL.map((_, index) => index + 1) }) : this.#demo;
@@ -164,8 +162,7 @@ export class CheckLabElement extends LabShell {
   /** A run that plays unasked leaves the focus on the control that caused it. */
   async #play({ link }: Run, isUnasked: boolean): Promise<void> {
     this.#autoplay = undefined;
-    // A side effect is recorded only on steps that are done, so the demo opens at its end; Play rewinds it.
-    this.opened = { link: this.#isDemo ? withEffect(link) : atStart(link) };
+    this.opened = { link: atStart(this.#isDemo ? withEffectHappened(link) : link) };
     this.#isDemo = false;
     await this.updateComplete;
     this.diagram?.play();

@@ -1,6 +1,7 @@
 // The parts of a lifecycle link, `VERSION.LAB.STEPS.POSITION.OPTIONS.RULES.START`, that the model checker reads and sets.
 import { fieldOf, withFields } from '../../core/links.ts';
 import type { Run } from '../../core/report.ts';
+import { withEffectUnknown } from '../lifecycle/index.ts';
 import { course, letters, type RuleChoice, variants, written } from './rules.ts';
 
 /** The rules of a link that the core wrote. */
@@ -29,13 +30,11 @@ export const atStart = (link: string): string => withFields(link, { position: '0
 /** The same steps under these rules, after the last one. */
 export const atEnd = (link: string, choice: RuleChoice): string => withFields(link, { position: '', rules: written(choice) });
 
-/** The same run, in which the unknown side effect did happen. That option needs link version 3. */
-export const withEffect = (link: string): string => withFields(link, { version: '3', options: 'e' });
-
-export const hasEffect = (link: string): boolean => fieldOf(link, 'options')?.includes('e') ?? false;
+/** Whether a side effect is known to have happened in the run. */
+export const hasEffect = (link: string): boolean => withEffectUnknown(link) !== link;
 
 /** How many steps of `run` are done at `link`; undefined when the link has other steps. */
 export const stepIn = (link: string, run: Run): number | undefined =>
-  (fieldOf(link, 'steps') ?? '') === (fieldOf(run.link, 'steps') ?? '')
+  (fieldOf(withEffectUnknown(link), 'steps') ?? '') === (fieldOf(run.link, 'steps') ?? '')
     ? Number(fieldOf(link, 'position') || run.actions.length)
     : undefined;

@@ -3,9 +3,6 @@ import { fieldOf, fieldsFrom, withFields } from '../../core/links.ts';
 import type { WallsScreen } from '../../core/types/walls.ts';
 import { optionsIn, scenarioOf, withOptions, withSteps } from '../lifecycle/index.ts';
 
-/** The option that says that the side effect already happened. */
-const HAPPENED = 'e';
-
 const COURSE_POLICY = 'p3-1-12';
 
 /**
@@ -22,12 +19,10 @@ export class LabLink {
   #opened = '';
   /** The same state as `#opened`, as this view's core writes it. */
   #plain: string | null = null;
-  #hasHappened = false;
 
   open(link: string, screen: WallsScreen): void {
     this.#opened = link;
     this.#plain = screen.link;
-    this.#hasHappened = fieldOf(link, 'options')?.includes(HAPPENED) ?? false;
   }
 
   /** Whether an author has named the side effect, which is then no charge. */
@@ -41,15 +36,14 @@ export class LabLink {
     return options ? withOptions(link, options) : link;
   }
 
-  /** The link to a new screen. A hold applies only to the opened state; a side effect that happened lasts until it is ruled out. */
-  follow({ link, wrong }: WallsScreen): string | null {
+  /** The link to a new screen. */
+  follow({ link }: WallsScreen): string | null {
     if (link === null) return null;
     if (link === this.#plain) return this.#opened;
-    this.#hasHappened &&= wrong.includes('known_effect');
+    if (!optionsIn(this.#opened)) return link;
+    // Without the scenario's option, the core spells out the scenario's message, which takes version 2; the opened link has the short form.
     const [start = '', name = ''] = fieldsFrom(this.#opened, 'start');
-    if (!this.#hasHappened && !optionsIn(this.#opened)) return link;
-    // Without the scenario's option, the core spells out the scenario's message; the opened link has the short form.
-    const fields = { version: fieldOf(this.#opened, 'version') ?? '', options: this.#hasHappened ? HAPPENED : '', start, name };
-    return this.inScenario(withFields(link, fields)).replace(/\.+$/, '');
+    const version = !start && fieldOf(link, 'version') === '2' ? { version: '1' } : {};
+    return this.inScenario(withFields(link, { ...version, start, name })).replace(/\.+$/, '');
   }
 }

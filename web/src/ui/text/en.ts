@@ -161,6 +161,8 @@ export const en = {
           receive_cycle: 'Receive cycle',
           redrive: 'Redrive',
           consume: 'Consume',
+          hold: 'Hold in DLQ',
+          effect_happened: 'Side effect already happened',
           tick: 'Clock +1',
           change_one_byte: 'Body changed by one byte',
           restore_body: 'Body restored',

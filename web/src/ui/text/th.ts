@@ -143,6 +143,8 @@ export const th: Text = {
           receive_cycle: 'รับจนครบรอบ',
           redrive: 'Redrive',
           consume: 'Consume',
+          hold: 'Hold ใน DLQ',
+          effect_happened: 'เกิด side effect ไปแล้ว',
           tick: 'เวลา +1',
           change_one_byte: 'body เปลี่ยนหนึ่งไบต์',
           restore_body: 'body กลับเป็นค่าเดิม',

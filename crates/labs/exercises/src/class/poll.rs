@@ -21,7 +21,6 @@
 //! in every poll on that question.
 
 use super::{ALPHABET, Question, Tally, checksum, tally};
-use crate::answer_code;
 use base64ct::{Base64UrlUnpadded, Encoding as _};
 use lifecycle::{Answer, Link, ProspectView, Variant};
 use machine::LinkFault;
@@ -245,7 +244,7 @@ impl Poll {
 
     /// The code of an answer. It does not depend on the note or the feedback setting, so changing those keeps posted codes valid.
     fn code(&self, id: &str, answer: Answer) -> String {
-        let input = format!("{id} {} {}", self.question.text, answer_code(answer).unwrap_or_default());
+        let input = format!("{id} {} {}", self.question.text, answer.code().unwrap_or_default());
         format!("{CODE_PREFIX}{id}{}", checksum(&input, CHECKSUM_LENGTH))
     }
 }

@@ -26,9 +26,9 @@ pub use json::MAX_BYTES;
 
 use crate::code::Graded;
 use crate::grade::Grade;
+use crate::graded_steps;
 use crate::level::{Level, Submission};
 use crate::rubric::NoteForm;
-use crate::steps;
 use json::{Checked, Json};
 use lifecycle::Lifecycle;
 use machine::Linked as _;
@@ -179,7 +179,7 @@ fn id(name: &str, level: &Level, lab: &Lifecycle, goals: &str) -> String {
     let controls = level.allowed.iter().fold(0_u32, |set, control| set | 1 << *control as u32);
     let mut rules = format!("{} {} {controls} {goals} ", level.kind as u32, u32::from(level.predict));
     Lifecycle::push_rules(&lab.rules, &mut rules);
-    let read = |text| steps::read::<Lifecycle>(text).unwrap_or_default();
+    let read = |text| graded_steps::read(text).unwrap_or_default();
     for actions in [lab.start(&Lifecycle::course()), read(&level.start.steps), read(&level.trace)] {
         rules.push(' ');
         for action in &actions {

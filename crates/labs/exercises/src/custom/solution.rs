@@ -6,10 +6,10 @@ use super::start::resolve_steps;
 use crate::exercise::{Assessment, assess};
 use crate::goal::Goal;
 use crate::grade::{Outside, Replay};
+use crate::graded_steps;
 use crate::level::{Kind, Submission};
 use crate::rubric::unattainable_point;
-use crate::steps;
-use lifecycle::{Action, FINAL_GATES, Fixture, Lifecycle, REDRIVE_GATES, Rules};
+use lifecycle::{Action, FINAL_GATES, Fixture, REDRIVE_GATES, Rules};
 
 impl CustomExercise {
     /// Checks that the solution passes and that the starting state does not. Returns the length of the solution.
@@ -85,7 +85,7 @@ impl CustomExercise {
         let has_body =
             |action: &Action| matches!(action, Action::Turn(Fixture::Body(_) | Fixture::Candidate(Some(_))));
         let replays = self.level.replay_in(self.lab.clone(), &Submission::default(), None).is_ok();
-        match steps::read::<Lifecycle>(&self.level.trace) {
+        match graded_steps::read(&self.level.trace) {
             Some(actions) if actions.iter().any(has_body) => Err(json.error("unsupported", "body")),
             Some(_) if replays => Ok(()),
             _ => Err(json.error("shape", r#""c~s1-2~a~f~d""#)),

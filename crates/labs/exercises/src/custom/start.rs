@@ -2,10 +2,10 @@
 
 use super::error::ExerciseError;
 use super::json::{Checked, Json};
+use crate::graded_steps;
 use crate::level::{Kind, Level, LevelFault, Start, Submission};
 use crate::steps;
-use lifecycle::operator::{Command, HAPPENED_OPTION, Operator};
-use lifecycle::{Lifecycle, Rules, Session, VariantSet};
+use lifecycle::{Action, Lifecycle, Rules, Session, VariantSet};
 
 /// The link option that makes the message an agent's tool call.
 const AGENT_OPTION: char = 'a';
@@ -20,11 +20,11 @@ fn fragment(url: &str) -> &str {
     url.rsplit_once('#').map_or(url, |(_, link)| link).trim()
 }
 
-/// The initial state and rules of a link, before its steps; `None` if the link does not replay.
-fn open(link: &str) -> Option<Lifecycle> {
+/// Replays a link; `None` if it is invalid.
+fn open(link: &str) -> Option<Session> {
     let mut session = Session::new(Lifecycle::course());
-    Operator::default().run(&mut session, &Command::Open(link.to_owned()), "").ok()?;
-    Some(session.lab().clone())
+    session.open(link).ok()?;
+    Some(session)
 }
 
 /// A link to the same scenario after these steps, without the options that only change the display.
@@ -33,8 +33,7 @@ fn with_steps(link: &str, steps: &str) -> String {
     while fields.len() <= OPTIONS {
         fields.push("");
     }
-    let is_kept = |option: &char| [AGENT_OPTION, HAPPENED_OPTION].contains(option);
-    let options: String = fields[OPTIONS].chars().filter(is_kept).collect();
+    let options: String = fields[OPTIONS].chars().filter(|option| *option == AGENT_OPTION).collect();
     (fields[STEPS], fields[POSITION], fields[OPTIONS]) = (steps, "", &options);
     fields.join(".")
 }
@@ -47,12 +46,15 @@ pub(super) fn resolve(root: &Json, level: &mut Level) -> Checked<(Lifecycle, Str
     }
     let url = scenario.string()?;
     let link = fragment(&url);
-    let done = steps::read_link_to_position::<Lifecycle>(link)
-        .and_then(|done| steps::write::<Lifecycle>(&done.actions));
-    let (lab, done) = open(link).zip(done).ok_or_else(|| scenario.error("link", ""))?;
-    let home = with_steps(link, &done);
-    level.start.steps = done;
-    Ok((lab, home))
+    let invalid = || scenario.error("link", "");
+    let session = open(link).ok_or_else(invalid)?;
+    let history = session.history();
+    let done = history.path().into_iter().filter_map(|id| history.action(id).cloned());
+    // Whether to hold the message is the learner's decision.
+    let undecided: Vec<Action> = done.filter(|action| *action != Action::Hold).collect();
+    let home = with_steps(link, &steps::write::<Lifecycle>(&undecided).ok_or_else(invalid)?);
+    level.start.steps = steps::write::<Lifecycle>(&graded_steps::of(&session)).ok_or_else(invalid)?;
+    Ok((session.lab().clone(), home))
 }
 
 fn resolve_start(level: &Level) -> Checked<(Lifecycle, String)> {
@@ -88,6 +90,6 @@ pub(super) fn resolve_steps(
     }
     let (field, link) = (json.get("steps")?, fragment(&given.steps));
     let played = open(link).ok_or_else(|| field.error("link", ""))?;
-    let steps = level.steps_of(link).filter(|_| played.start == lab.start && played.rules == lab.rules);
+    let steps = level.steps_of(link).filter(|_| played.lab() == lab);
     Ok(Submission { steps: steps.ok_or_else(|| field.error("other_start", ""))?, said: given.said.clone() })
 }

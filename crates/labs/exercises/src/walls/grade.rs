@@ -49,7 +49,7 @@ impl Replay {
     /// Replays these steps from the exercise's start.
     fn from_steps(level: &Level, steps: &str) -> Result<Self, Outside> {
         let mut session = start_session(level)?;
-        let actions = crate::steps::read::<Lifecycle>(steps).ok_or(Outside::NotReplayed)?;
+        let actions = crate::graded_steps::read(steps).ok_or(Outside::NotReplayed)?;
         let mut replay = Replay { used: actions.len(), ..Replay::default() };
         for action in &actions {
             if !is_allowed(action) {
@@ -131,6 +131,7 @@ fn start_session(level: &Level) -> Result<Session, Outside> {
 fn is_allowed(action: &Action) -> bool {
     match action {
         Action::ReceiveOnce | Action::ReceiveCycle | Action::Redrive | Action::Consume => true,
+        Action::Hold => false,
         Action::Turn(fixture) => !matches!(
             fixture,
             Fixture::Clock(_) | Fixture::Body(_) | Fixture::Candidate(_) | Fixture::State(_)

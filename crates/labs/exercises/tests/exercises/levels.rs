@@ -6,12 +6,11 @@ use crate::level_files::{
     assert_wrong_answers_are_explained, submission,
 };
 use exercises::{
-    Code, CodeFault, Control, Goal, Kind, Level, NoteForm, RubricName, Submission, Taken, Verdict,
-    answer_code, roster,
+    Code, CodeFault, Control, Goal, Kind, Level, NoteForm, RubricName, Submission, Taken, Verdict, roster,
 };
 use lifecycle::{
-    Action, Approval, FINAL_GATES, Fixture, Lifecycle, Link, OperationId, OutsideEffect, REDRIVE_GATES,
-    Remediation, Rules, SchemaSet, Session, World,
+    Action, Approval, FINAL_GATES, Fixture, Lifecycle, Link, OperationId, REDRIVE_GATES, Remediation, Rules,
+    SchemaSet, Session, SideEffect, World,
 };
 use machine::{Bounds, Check, Ended, Machine as _, Model, Transition};
 use std::cell::RefCell;
@@ -150,10 +149,9 @@ fn actions(level: &Level) -> Vec<Action> {
                 };
                 (0..16).step_by(2).map(of).map(Fixture::Supported).collect()
             }
-            Control::Effect => vec![
-                Fixture::OutsideEffect(OutsideEffect::Unknown),
-                Fixture::OutsideEffect(OutsideEffect::Known),
-            ],
+            Control::Effect => {
+                vec![Fixture::SideEffect(SideEffect::Unknown), Fixture::SideEffect(SideEffect::None)]
+            }
             Control::Body => vec![Fixture::ChangeOneByte, Fixture::RestoreBody],
             Control::OperationId => {
                 vec![Fixture::OperationId(OperationId::new("other").unwrap()), Fixture::RestoreOperationId]
@@ -289,7 +287,7 @@ fn a_hold_is_read_from_the_link_and_needs_a_message_in_the_dlq() {
     ] {
         assert_eq!(exercise.steps_of(&format!("3.lifecycle.c~s1-2~a~f{link}")).as_deref(), Some(expected));
     }
-    for broken in ["u~d~hold", "d~u~hold", "hold~u", "u~hold~hold"] {
+    for broken in ["u~d~hold", "d~u~hold", "hold~u", "u~hold~hold", "happened~hold"] {
         assert_eq!(
             exercise.grade(&steps(broken), None).outside,
             Some(exercises::Outside::NotReplayed),
@@ -485,7 +483,7 @@ fn a_trace_solution_predicts_every_outcome_of_the_trace() {
         let lab = level.lab().unwrap();
         let mut session = Session::new(lab);
         let trace = Link::read(&format!("1.lifecycle.{}", level.trace)).unwrap().actions;
-        let answers = trace.iter().filter_map(|action| answer_code(session.act(action).unwrap().answer));
+        let answers = trace.iter().filter_map(|action| session.act(action).unwrap().answer.code());
         assert_eq!(answers.collect::<Vec<_>>().join("~"), level.solution.said, "{name}");
     }
 }

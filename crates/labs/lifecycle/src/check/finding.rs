@@ -73,7 +73,7 @@ pub(super) const EDGES: usize = StateName::ALL.len() * Move::ALL.len() * ANSWERS
 pub fn edge(from: StateName, of: Move, answer: Answer) -> usize {
     let answer = match answer {
         Answer::Moved(to) => to as usize,
-        Answer::Unchanged(_) | Answer::Turned | Answer::Refused(_) => StateName::ALL.len(),
+        Answer::Unchanged(_) | Answer::Holding | Answer::Turned | Answer::Refused(_) => StateName::ALL.len(),
         Answer::Held { reason, .. } => StateName::ALL.len() + 1 + reason as usize,
     };
     (from as usize * Move::ALL.len() + of as usize) * ANSWERS + answer

@@ -6,7 +6,7 @@ use super::situation::{Payload, Situation};
 use crate::action::{Action, Fixture};
 use crate::body::Body;
 use crate::lab::Lifecycle;
-use crate::record::{OperationId, OutsideEffect};
+use crate::record::{OperationId, SideEffect};
 use crate::request::{Approval, Remediation};
 use crate::schema::BodySchema;
 use crate::world::World;
@@ -67,8 +67,8 @@ impl Adversary {
                     }
                 }
                 ModelAction::Id => set(Fixture::RestoreOperationId),
-                ModelAction::Effect if at.effect_known => set(Fixture::OutsideEffect(OutsideEffect::Unknown)),
-                ModelAction::Effect => set(Fixture::OutsideEffect(OutsideEffect::Known)),
+                ModelAction::Effect if at.effect_known => set(Fixture::SideEffect(SideEffect::Unknown)),
+                ModelAction::Effect => set(Fixture::SideEffect(SideEffect::None)),
                 ModelAction::Consumer if at.supported => set(Fixture::Supported(supported(false))),
                 ModelAction::Consumer => set(Fixture::Supported(supported(true))),
                 ModelAction::Place(name) => set(Fixture::State(name)),

@@ -1,11 +1,12 @@
 //! The guide's advice in each state. It suggests only work that an operator can do, never changing a fact such as the age.
 
-use super::{Command, LabScreen, Operator, SideEffect, before_refusal};
+use super::{Command, LabScreen, before_refusal};
 use crate::action::{Action, Fixture};
 use crate::answer::Answer;
 use crate::fact::GateFact;
 use crate::gate::Gate;
 use crate::lab::Session;
+use crate::record::SideEffect;
 use crate::request::{Approval, Remediation};
 use crate::schema::{BodySchema, MAX_SCHEMAS, SchemaSet};
 use crate::state::StateName;
@@ -85,7 +86,7 @@ impl Guide {
     pub(super) const START: Guide = Guide { advice: Advice::Receive, blocked_by: None };
 
     /// Derives the advice. Gates that are switched off still count, because switching one off does not make the message safe.
-    pub(super) fn of(operator: &Operator, session: &Session, screen: &LabScreen) -> Self {
+    pub(super) fn of(session: &Session, screen: &LabScreen) -> Self {
         let blocker = blocker(session.state(), screen);
         let next_succeeds =
             screen.forecasts.first().is_some_and(|it| it.answer == Answer::Moved(StateName::Succeeded));
@@ -101,12 +102,10 @@ impl Guide {
             (StateName::Redriven, Some(_)) if next_succeeds => (Advice::Stop, blocker),
             (StateName::Redriven, Some(_)) => (Advice::Consume, blocker),
             (StateName::Redriven, None) => (missing_work(screen).unwrap_or(Advice::Consume), None),
-            (StateName::Held, None) if screen.can_rewind => {
-                match fact_at_refusal(operator, session, screen) {
-                    Some(gate) => (Advice::DifferentCase, Some(gate)),
-                    None => (Advice::Rewind, None),
-                }
-            }
+            (StateName::Held, None) if screen.can_rewind => match fact_at_refusal(session, screen) {
+                Some(gate) => (Advice::DifferentCase, Some(gate)),
+                None => (Advice::Rewind, None),
+            },
             (StateName::Held, _) => (Advice::WriteNote, blocker),
         };
         Guide { advice, blocked_by }
@@ -123,7 +122,7 @@ impl Guide {
             Advice::Redrive => Command::Act(Action::Redrive),
             Advice::Consume => Command::Act(Action::Consume),
             Advice::Rewind => Command::Rewind,
-            Advice::Hold => Command::Hold,
+            Advice::Hold => Command::Act(Action::Hold),
             Advice::KeepHolding | Advice::WriteNote | Advice::DifferentCase | Advice::Stop | Advice::Done => {
                 Command::Show
             }
@@ -166,11 +165,11 @@ fn missing_work(screen: &LabScreen) -> Option<Advice> {
 
 /// Returns the first gate that, just before the refusal, failed on an input that the operator cannot change. A side effect counts
 /// only if it had happened, because an unknown one can still be ruled out.
-fn fact_at_refusal(operator: &Operator, session: &Session, screen: &LabScreen) -> Option<Gate> {
-    let step = before_refusal(session)?;
-    let evidence = session.history().moment(step).state.evidence_at(screen.checkpoint, &session.lab().rules);
+fn fact_at_refusal(session: &Session, screen: &LabScreen) -> Option<Gate> {
+    let world = &session.history().moment(before_refusal(session)?).state;
+    let evidence = world.evidence_at(screen.checkpoint, &session.lab().rules);
     screen.checkpoint.gates().iter().copied().find(|&gate| match InputKind::of(gate) {
-        InputKind::Finding => operator.effect(session, step) == SideEffect::Happened,
+        InputKind::Finding => world.record.side_effect == SideEffect::Happened,
         InputKind::Fact => !gate.passes(&evidence),
         InputKind::State | InputKind::Work => false,
     })

@@ -1,8 +1,9 @@
 //! Tracks a run's progress through the course's example, and detects which challenge it solves.
 
-use super::{Advice, LabScreen, SideEffect};
+use super::{Advice, LabScreen};
 use crate::gate::Checkpoint;
 use crate::reason::HoldReason;
+use crate::record::SideEffect;
 use crate::state::StateName;
 use serde::Serialize;
 

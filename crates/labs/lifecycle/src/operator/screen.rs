@@ -2,7 +2,7 @@
 
 use super::fields::{self, BodyField};
 use super::trail::{AcceptedAttempt, Trail};
-use super::{Challenge, Guide, InputKind, Operator, SideEffect, Task, before_refusal, can_hold};
+use super::{Challenge, Guide, InputKind, Task, before_refusal};
 use crate::action::Move;
 use crate::answer::Answer;
 use crate::event::{Event, EventKind};
@@ -11,7 +11,8 @@ use crate::gate::{Checkpoint, Gate};
 use crate::gates::Verdict;
 use crate::lab::{Lifecycle, Session};
 use crate::life::Handler;
-use crate::screen::{MomentView, NoteView, SessionViews as _, View, note};
+use crate::record::SideEffect;
+use crate::screen::{MomentView, NoteView, SessionViews as _, View};
 use crate::state::{State, StateName};
 use machine::StepOf;
 use serde::Serialize;
@@ -51,14 +52,8 @@ pub struct LabScreen {
     pub can_undo: bool,
     /// Every step of every branch.
     pub moments: Vec<MomentView>,
-    /// The numbers of the steps at which the operator decided to hold the message.
-    pub holds: Vec<u32>,
-    /// The numbers of the steps that set the side effect to "already happened".
-    pub happened: Vec<u32>,
     /// The note for the last decision, if any. For an operator's hold, its `decision` is QUARANTINED.
     pub note: Option<NoteView>,
-    /// What was known about the side effect at the time of that decision.
-    pub note_effect: SideEffect,
     /// What to do next.
     pub guide: Guide,
     /// The phase of the course's example.
@@ -120,22 +115,14 @@ pub struct Forecast {
 }
 
 impl LabScreen {
-    pub(super) fn new(
-        operator: &Operator,
-        session: &Session,
-        step: Option<&StepOf<Lifecycle>>,
-        options: &str,
-    ) -> Self {
+    pub(super) fn new(session: &Session, step: Option<&StepOf<Lifecycle>>, options: &str) -> Self {
         let history = session.history();
         let view = session.lab().view(session.state());
         let (checkpoint, gates) = live_gates(session);
         let Trail { path, refusal, accepted } = Trail::of(session);
         let successes = u32::try_from(accepted.len()).unwrap_or(u32::MAX);
         let world = session.state();
-        let effect = operator.effect(session, history.here());
-        let note = last_note(operator, session);
-        let decided = note.as_ref().and_then(|note| history.find(note.moment));
-        let is_holding = operator.is_holding(session);
+        let effect = world.record.side_effect;
         let mut screen = LabScreen {
             answer: step.map(|step| step.answer),
             moved: step.map_or_else(Vec::new, |step| transitions(&step.events)),
@@ -152,41 +139,26 @@ impl LabScreen {
             charged: (effect != SideEffect::Unknown)
                 .then(|| successes + u32::from(effect == SideEffect::Happened)),
             side_effect: session.label().map(str::to_owned),
-            can_hold: can_hold(session),
-            is_holding,
+            can_hold: world.can_hold(),
+            is_holding: world.is_holding,
             can_rewind: before_refusal(session).is_some(),
-            can_undo: is_holding || history.action(history.here()).is_some(),
+            can_undo: history.action(history.here()).is_some(),
             moments: session.timeline(),
-            holds: operator.holds.clone(),
-            happened: operator.happened_steps(session),
-            note,
-            note_effect: decided.map_or(effect, |step| operator.effect(session, step)),
+            note: session.note(),
             guide: Guide::START,
             task: Task::Receive,
             solved: None,
-            link: operator.link(session, options),
+            link: session.link(options).ok(),
             fields: fields::of(&world.record.body, &world.record),
             candidate_fields: world.request.candidate.as_ref().map(|body| fields::of(body, &world.record)),
             refusal,
             accepted,
             view,
         };
-        screen.guide = Guide::of(operator, session, &screen);
+        screen.guide = Guide::of(session, &screen);
         screen.task = Task::of(&screen);
         screen.solved = Challenge::solved_by(&screen);
         screen
-    }
-}
-
-/// The note of the latest decision on the path: a hold, a redrive or a refusal.
-fn last_note(operator: &Operator, session: &Session) -> Option<NoteView> {
-    let of_gates = session.note();
-    let held = session.history().path().into_iter().rfind(|id| operator.holds.contains(&id.number()));
-    match held {
-        Some(held) if of_gates.as_ref().is_none_or(|note| note.moment < held.number()) => {
-            Some(note::at(session, held))
-        }
-        _ => of_gates,
     }
 }
 

@@ -1,7 +1,7 @@
 //! The serializable form of an action, for the UI.
 
 use crate::action::{Action, Fixture};
-use crate::record::OutsideEffect;
+use crate::record::SideEffect;
 use crate::request::{Approval, Remediation};
 use crate::schema::{BodySchema, SchemaSet};
 use crate::state::StateName;
@@ -17,10 +17,12 @@ pub enum ActionView {
     ReceiveCycle,
     Redrive,
     Consume,
+    Hold,
     Tick,
     Clock(u32),
     Supported(SchemaSet),
     EffectUnknown(bool),
+    EffectHappened,
     /// The body was replaced. Only its `schema_version` is included, because the full text can be large.
     Body(BodySchema),
     ChangeOneByte,
@@ -42,13 +44,16 @@ impl From<&Action> for ActionView {
             Action::ReceiveCycle => return ActionView::ReceiveCycle,
             Action::Redrive => return ActionView::Redrive,
             Action::Consume => return ActionView::Consume,
+            Action::Hold => return ActionView::Hold,
             Action::Turn(fixture) => fixture,
         };
         match fixture {
             Fixture::Tick => ActionView::Tick,
             Fixture::Clock(now) => ActionView::Clock(*now),
             Fixture::Supported(supported) => ActionView::Supported(supported.clone()),
-            Fixture::OutsideEffect(effect) => ActionView::EffectUnknown(*effect == OutsideEffect::Unknown),
+            Fixture::SideEffect(SideEffect::None) => ActionView::EffectUnknown(false),
+            Fixture::SideEffect(SideEffect::Unknown) => ActionView::EffectUnknown(true),
+            Fixture::SideEffect(SideEffect::Happened) => ActionView::EffectHappened,
             Fixture::Body(body) => ActionView::Body(body.schema().clone()),
             Fixture::ChangeOneByte => ActionView::ChangeOneByte,
             Fixture::RestoreBody => ActionView::RestoreBody,

@@ -2,7 +2,7 @@
 
 pub(crate) mod action;
 mod view;
-pub(crate) mod note;
+mod note;
 mod session;
 
 pub use action::ActionView;

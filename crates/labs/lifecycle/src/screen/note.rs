@@ -8,7 +8,7 @@ use crate::gate::{Checkpoint, Gate};
 use crate::lab::{Lifecycle, Session};
 use crate::life::Handler;
 use crate::reason::HoldReason;
-use crate::record::OutsideEffect;
+use crate::record::SideEffect;
 use crate::request::{Approval, Remediation};
 use crate::schema::{BodySchema, SchemaSet};
 use crate::screen::view::{HoldView, LeftView, PolicyView, hold_view};
@@ -71,6 +71,8 @@ pub struct NoteView {
     pub remaining: LeftView,
     /// The reason codes of the gates that still fail, starting with the gate that refused the message, if one did.
     pub evidence_needed: Vec<HoldReason>,
+    /// What was known about the side effect at the time of the decision.
+    pub effect: SideEffect,
     /// Whether the link to the current step contains a custom body, which sharing the link would reveal.
     pub link_tells_body: bool,
 }
@@ -89,7 +91,7 @@ pub struct ReceiveView {
     pub handler: Handler,
 }
 
-/// Returns the note for the last redrive or refusal that led to the current state, if any.
+/// Returns the note for the last hold, redrive or refusal that led to the current state, if any.
 pub(crate) fn of(session: &Session) -> Option<NoteView> {
     let history = session.history();
     let state = session.state().record.life.state;
@@ -99,15 +101,15 @@ pub(crate) fn of(session: &Session) -> Option<NoteView> {
     };
     let path = history.path();
     let is_decision = |id: &&MomentId| {
-        let moment = history.moment(**id);
+        let world = &history.moment(**id).state;
         let moved = history.action(**id).is_some_and(Action::is_move);
-        moved && moment.state.record.life.state.name() == decided_as
+        world.is_holding || (moved && world.record.life.state.name() == decided_as)
     };
     path.iter().rev().find(is_decision).map(|decision| at(session, *decision))
 }
 
 /// Returns the note for the decision made at a given step of the current path.
-pub(crate) fn at(session: &Session, decision: MomentId) -> NoteView {
+fn at(session: &Session, decision: MomentId) -> NoteView {
     let history = session.history();
     let path = history.path();
     let world = &history.moment(decision).state;
@@ -131,7 +133,7 @@ pub(crate) fn at(session: &Session, decision: MomentId) -> NoteView {
         age: record.life.age(world.now),
         poison: receives.used_up,
         receives: receives.all,
-        effect_known: record.outside_effect == OutsideEffect::Known,
+        effect_known: record.side_effect == SideEffect::None,
         approved: world.request.approval == Approval::Granted,
         remediation_fixed: world.request.remediation == Remediation::Fixed,
         supported: world.supported.clone(),
@@ -140,6 +142,7 @@ pub(crate) fn at(session: &Session, decision: MomentId) -> NoteView {
         policy: PolicyView::of(policy),
         remaining: LeftView::of(world, policy),
         evidence_needed: evidence_needed(session, world, hold),
+        effect: record.side_effect,
         link_tells_body: starts_with_custom_body(session)
             || path.iter().chain(&history.ahead()).any(|id| {
                 let action = history.action(*id);

@@ -80,7 +80,7 @@ pub trait SessionViews {
     /// Lists the answer choices for a learner who predicts the outcome of a move.
     fn prospects(&self, of: Move) -> Vec<ProspectView>;
 
-    /// Returns the note for the last redrive or refusal that led to the current state, or `None` if there is none.
+    /// Returns the note for the last hold, redrive or refusal that led to the current state, or `None` if there is none.
     ///
     /// The note shows the inputs at the time of that decision, not later changes.
     fn note(&self) -> Option<NoteView>;

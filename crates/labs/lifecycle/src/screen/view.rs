@@ -11,7 +11,7 @@ use crate::lab::Lifecycle;
 use crate::life::Mark;
 use crate::policy::Policy;
 use crate::reason::HoldReason;
-use crate::record::OutsideEffect;
+use crate::record::SideEffect;
 use crate::request::{Approval, Remediation};
 use crate::schema::{BodySchema, SchemaSet};
 use crate::state::{Hold, State, StateName};
@@ -116,7 +116,9 @@ pub struct RecordView {
     pub total_receives: u32,
     /// The number of redrives so far.
     pub redrives: u32,
-    /// Whether the side effect of an earlier attempt is unknown.
+    /// What is known about the side effect of earlier attempts.
+    pub effect: SideEffect,
+    /// The DLQ chapter's flag for gate 4 (Known effect): true unless `effect` is `none`.
     pub effect_unknown: bool,
     /// The stored body.
     pub body: BodyView,
@@ -207,7 +209,11 @@ pub struct MoveView {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct StepView {
-    /// The action's outcome.
+    /// The outcome as the DLQ chapter prints it, such as `REDRIVEN` or `HELD:expired`. After a hold or a changed input, it is
+    /// the message's state.
+    #[cfg_attr(feature = "types", ts(type = "StateName | `HELD:${HoldReason}`"))]
+    pub outcome: String,
+    /// The outcome as data.
     pub answer: Answer,
     /// The events emitted, in order.
     pub events: Vec<Event>,
@@ -225,7 +231,12 @@ pub(crate) fn hold_view(state: State) -> Option<HoldView> {
 impl Lifecycle {
     /// Builds the view of a step's result.
     pub fn step_view(&self, step: &StepOf<Self>) -> StepView {
-        StepView { answer: step.answer, events: step.events.clone(), view: self.view(&step.state) }
+        StepView {
+            outcome: step.answer.code().or_else(|| step.state.outcome().code()).unwrap_or_default(),
+            answer: step.answer,
+            events: step.events.clone(),
+            view: self.view(&step.state),
+        }
     }
 
     /// Builds the view of a lab state.
@@ -279,7 +290,8 @@ impl Lifecycle {
             receives_this_cycle: record.life.receives_this_cycle,
             total_receives: record.life.total_receives,
             redrives: record.life.redrives,
-            effect_unknown: record.outside_effect == OutsideEffect::Unknown,
+            effect: record.side_effect,
+            effect_unknown: record.side_effect != SideEffect::None,
             body: body_view(&record.body, world),
             original_hash: record.original_body.hash(),
             difference: (!record.is_original(&record.body))

@@ -1,8 +1,8 @@
 //! The course's thirteen test cases, run against the Rust core.
 
 use lifecycle::{
-    Action, Answer, Approval, Body, Checkpoint, Fixture, HoldReason, Lifecycle, OperationId, OutsideEffect,
-    Remediation, StateName, World,
+    Action, Answer, Approval, Body, Checkpoint, Fixture, HoldReason, Lifecycle, OperationId, Remediation,
+    SideEffect, StateName, World,
 };
 use machine::Machine;
 
@@ -100,7 +100,7 @@ fn denies_incompatible_handler() {
 #[test]
 fn denies_unknown_effect_and_expiry() {
     let mut demo = Demo::remedied();
-    demo.set(Fixture::OutsideEffect(OutsideEffect::Unknown));
+    demo.set(Fixture::SideEffect(SideEffect::Unknown));
     assert_eq!(demo.approved_redrive(), held(HoldReason::UnknownEffect));
     let mut demo = Demo::remedied();
     demo.set(Fixture::Clock(12));
@@ -150,7 +150,7 @@ fn consume_rechecks_mutations_after_redrive() {
         (Fixture::Body(body(r#"{"schema_version":2,"video_id":"MUTATED"}"#)), HoldReason::BodyChanged),
         (Fixture::OperationId(OperationId::new("other-operation").unwrap()), HoldReason::OperationIdChanged),
         (Fixture::Supported([1].into()), HoldReason::Unfixed),
-        (Fixture::OutsideEffect(OutsideEffect::Unknown), HoldReason::UnknownEffect),
+        (Fixture::SideEffect(SideEffect::Unknown), HoldReason::UnknownEffect),
         (Fixture::Clock(12), HoldReason::Expired),
     ] {
         let mut demo = Demo::redriven();

@@ -1,8 +1,8 @@
 //! The model checker is exact, does not depend on how the search is sliced, and finds shortest runs that the lab can replay.
 
 use lifecycle::{
-    Action, Adversary, Answer, Checkpoint, Finding, Gate, GateSet, Invariant, Lifecycle, Link, OutsideEffect,
-    Policy, ReportView, Rules, Session, StateName, TooWide, Variant, World, edge,
+    Action, Adversary, Answer, Checkpoint, Finding, Gate, GateSet, Invariant, Lifecycle, Link, Policy,
+    ReportView, Rules, Session, SideEffect, StateName, TooWide, Variant, World, edge,
 };
 use machine::{Bounds, Check, Ended, Machine, Model, Transition};
 
@@ -258,7 +258,7 @@ fn is_violated(invariant: Invariant, before: &World, after: &World, session: &Se
         Invariant::SuccessIsIntact => {
             succeeded && !(record.operation_id_intact() && record.is_original(&record.body))
         }
-        Invariant::SuccessIsKnown => succeeded && record.outside_effect == OutsideEffect::Unknown,
+        Invariant::SuccessIsKnown => succeeded && record.side_effect == SideEffect::Unknown,
         Invariant::SuccessIsAlive => succeeded && after.now >= policy.ttl,
         Invariant::SuccessIsSupported => succeeded && !after.supported.supports(record.body.schema()),
     }

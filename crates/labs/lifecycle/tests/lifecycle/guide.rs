@@ -5,15 +5,16 @@
 //! Redrives and successes are counted up to 2. The oracle reads the message and its history, never the gates or the advice.
 
 use lifecycle::StateName::{Held, Quarantined, Ready, Redriven, Retry, Succeeded};
-use lifecycle::operator::{Advice, Command, Operator, SideEffect};
+use lifecycle::operator::{self, Advice, Command};
 use lifecycle::{
-    Action, Approval, Body, Fixture, Gate, Lifecycle, Remediation, Rules, Session, StateName, World,
+    Action, Approval, Body, Fixture, Gate, Lifecycle, Remediation, Rules, Session, SideEffect, StateName,
+    World,
 };
 use machine::Linked as _;
 use std::collections::{BTreeSet, VecDeque};
 
-/// Link-encoded actions: the four moves, two consumers, two clock values, another operation ID and two side effect values.
-const ACTIONS: &str = "o c d k s1 s1-2 n11 n12 ib3RoZXI u v";
+/// Link-encoded actions: the four moves, two consumers, two clock values, another operation ID, three side effects and the hold.
+const ACTIONS: &str = "o c d k s1 s1-2 n11 n12 ib3RoZXI u v happened hold";
 
 /// The guide's longest sequence is three receives, a rewind, three operator tasks, a redrive and a consume.
 const MAX_STEPS: usize = 10;
@@ -37,17 +38,13 @@ impl Facts {
 #[derive(Clone)]
 struct Lab {
     session: Session,
-    operator: Operator,
-    effect: SideEffect,
-    is_holding: bool,
     /// While the message is HELD, the state and the facts just before it was refused; otherwise `None`.
     before_refusal: Option<(StateName, Facts)>,
 }
 
 impl Lab {
     fn new(lab: Lifecycle) -> Self {
-        let (session, operator) = (Session::new(lab), Operator::default());
-        Lab { session, operator, effect: SideEffect::None, is_holding: false, before_refusal: None }
+        Lab { session: Session::new(lab), before_refusal: None }
     }
 
     fn world(&self) -> &World {
@@ -61,7 +58,7 @@ impl Lab {
     fn facts(&self) -> Facts {
         let World { record, request, now, .. } = self.world();
         Facts {
-            effect: self.effect as u8,
+            effect: record.side_effect as u8,
             expired: now - record.life.created_at >= self.session.lab().rules.policy.ttl,
             changed: [
                 record.operation_id != record.original_operation_id,
@@ -96,21 +93,23 @@ impl Lab {
             .map(|(state, facts)| (state as u8, facts.effect, Facts { effect: 0, ..facts }.forbid_redrive()));
         let counts = (attempts, life.redrives.min(2), self.successes().min(2));
         let was_consumed = self.world().consume_trial.is_some();
-        (self.state() as u8, counts, self.facts(), self.work(), self.is_holding, was_consumed, refusal)
+        (
+            self.state() as u8,
+            counts,
+            self.facts(),
+            self.work(),
+            self.world().is_holding,
+            was_consumed,
+            refusal,
+        )
     }
 
     fn after(&self, command: &Command) -> Lab {
         let mut next = self.clone();
         match command {
-            // Bypass the operator, which records nothing for these actions, because building its screen is slow.
-            Command::Act(action) if !matches!(action, Action::Turn(Fixture::OutsideEffect(_))) => {
-                next.session.act(action).unwrap();
-                next.is_holding &= next.session.history().here() == self.session.history().here();
-            }
-            _ => {
-                let screen = next.operator.run(&mut next.session, command, "").unwrap();
-                (next.effect, next.is_holding) = (screen.effect, screen.is_holding);
-            }
+            // Bypass the operator, because building its screen is slow.
+            Command::Act(action) => _ = next.session.act(action).unwrap(),
+            _ => _ = operator::run(&mut next.session, command, "").unwrap(),
         }
         next.before_refusal =
             (next.state() == Held).then(|| self.before_refusal.unwrap_or((self.state(), self.facts())));
@@ -123,7 +122,7 @@ impl Lab {
         for _ in 0..MAX_STEPS {
             let next = lab.after(&Command::FollowGuide);
             if next.session.history().here() == lab.session.history().here()
-                && next.is_holding == lab.is_holding
+                && next.world().is_holding == lab.world().is_holding
             {
                 return lab;
             }
@@ -146,7 +145,7 @@ impl Lab {
             holds,
             "the guide {fault}, from {:?} with the effect {:?}",
             self.session.link(""),
-            self.effect
+            self.world().record.side_effect
         );
     }
 
@@ -154,7 +153,7 @@ impl Lab {
     fn check_guide(&self) -> StateName {
         let end = self.follow_guide();
         let is_processed = end.successes() > self.successes();
-        let could_duplicate = self.effect != SideEffect::None || self.successes() > 0;
+        let could_duplicate = self.world().record.side_effect != SideEffect::None || self.successes() > 0;
         self.check(!(is_processed && could_duplicate), "duplicates the side effect");
 
         let (from, then) = self.before_refusal.unwrap_or((self.state(), self.facts()));
@@ -173,7 +172,7 @@ impl Lab {
             }
             // A second redrive is refused, and by then the budget is used up.
             Held if from == Redriven && self.world().consume_trial.is_none() => {}
-            Quarantined if is_unsafe => self.check(end.is_holding && is_untouched, "does not hold"),
+            Quarantined if is_unsafe => self.check(end.world().is_holding && is_untouched, "does not hold"),
             Redriven if is_unsafe => self.check(!is_processed && is_untouched, "processes an unsafe message"),
             Ready | Retry | Succeeded if is_unsafe => {}
             _ => self.check(end.state() == Succeeded, "does not process a safe message"),
@@ -198,7 +197,7 @@ fn commands(has_candidate: bool) -> Vec<Command> {
     }
     let written = ACTIONS.split(' ').map(|action| Lifecycle::read_action(action).unwrap());
     let actions = written.chain(inputs.into_iter().map(Action::Turn)).map(Command::Act);
-    actions.chain([Command::EffectHappened, Command::Hold, Command::Rewind]).collect()
+    actions.chain([Command::Rewind]).collect()
 }
 
 /// Checks the guide from every reachable state under these rules, and returns the states in which it ends.
@@ -236,6 +235,6 @@ fn with_gates_off_the_guide_still_follows_the_evidence() {
 fn a_body_that_no_consumer_can_support_is_held() {
     let body = Fixture::Body(Body::parse(br#"{"video_id":"V-17"}"#).unwrap());
     let mut end = Lab::new(Lifecycle::course().starting(&[Action::Turn(body)]).unwrap()).follow_guide();
-    let guide = end.operator.run(&mut end.session, &Command::Show, "").unwrap().guide;
+    let guide = operator::run(&mut end.session, &Command::Show, "").unwrap().guide;
     assert_eq!((guide.advice, guide.blocked_by), (Advice::KeepHolding, Some(Gate::Remediation)));
 }

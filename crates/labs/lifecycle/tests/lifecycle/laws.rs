@@ -3,7 +3,7 @@
 use canonical::canonical_json;
 use lifecycle::{
     Action, Answer, Approval, Body, Event, EventKind, Fact, Fixture, Gate, GateSet, Lifecycle, Mark,
-    OperationId, OutsideEffect, Policy, REDRIVE_GATES, Remediation, Rules, StateName, Verdict, World, walk,
+    OperationId, Policy, REDRIVE_GATES, Remediation, Rules, SideEffect, StateName, Verdict, World, walk,
 };
 use machine::Machine;
 use proptest::prelude::*;
@@ -26,8 +26,8 @@ fn fixture() -> impl Strategy<Value = Fixture> {
         (0u32..15).prop_map(Fixture::Clock),
         proptest::collection::btree_set(0u32..4, 0..4)
             .prop_map(|set| Fixture::Supported(set.into_iter().collect())),
-        Just(Fixture::OutsideEffect(OutsideEffect::Unknown)),
-        Just(Fixture::OutsideEffect(OutsideEffect::Known)),
+        Just(Fixture::SideEffect(SideEffect::Unknown)),
+        Just(Fixture::SideEffect(SideEffect::None)),
         Just(body(r#"{"schema_version":3}"#)),
         Just(Fixture::ChangeOneByte),
         Just(Fixture::RestoreBody),

@@ -5,6 +5,7 @@ mod course_cases;
 mod differences;
 mod exhaustive;
 mod guide;
+mod history;
 mod laws;
 mod note;
 mod operator;

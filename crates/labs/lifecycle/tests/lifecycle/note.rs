@@ -2,8 +2,8 @@
 
 use canonical::Piece;
 use lifecycle::{
-    Action, Approval, Checkpoint, Fixture, Handler, HoldReason, Lifecycle, OutsideEffect, Remediation,
-    Session, SessionViews as _, StateName,
+    Action, Approval, Checkpoint, Fixture, Handler, HoldReason, Lifecycle, Remediation, Session,
+    SessionViews as _, SideEffect, StateName,
 };
 
 fn session(actions: &[Action]) -> Session {
@@ -38,7 +38,7 @@ fn a_note_exists_only_after_a_decision() {
 #[test]
 fn a_hold_note_lists_the_receives_and_the_missing_evidence() {
     let more = [
-        Action::Turn(Fixture::OutsideEffect(OutsideEffect::Unknown)),
+        Action::Turn(Fixture::SideEffect(SideEffect::Unknown)),
         Action::Turn(Fixture::Clock(12)),
         Action::Redrive,
     ];

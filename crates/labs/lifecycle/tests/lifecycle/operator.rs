@@ -1,26 +1,24 @@
 //! The operator's commands: hold, rewind after a refusal, the three side effects, and what the diagram and the guide show.
 
 use lifecycle::StateName::{Held, Quarantined, Ready, Redriven, Retry, Succeeded};
-use lifecycle::operator::{Advice, Challenge, Command, LabScreen, Operator, SideEffect, Task};
-use lifecycle::{Checkpoint, Gate, HoldReason, Lifecycle, Session};
+use lifecycle::operator::{self, Advice, Challenge, Command, LabScreen, Task};
+use lifecycle::{Answer, Checkpoint, Gate, HoldReason, Lifecycle, Session, SideEffect};
 use machine::Linked as _;
 
 /// Runs space-separated commands and returns the last screen. Each is a keyword, a link or a link-encoded action.
 fn after(commands: &str) -> LabScreen {
-    let (mut session, mut operator) = (Session::new(Lifecycle::course()), Operator::default());
+    let mut session = Session::new(Lifecycle::course());
     let mut screen = None;
     for word in commands.split(' ') {
         let command = match word {
             "" => Command::Show,
-            "hold" => Command::Hold,
-            "happened" => Command::EffectHappened,
             "rewind" => Command::Rewind,
             "undo" => Command::Undo,
             "redo" => Command::Redo,
             link if link.contains('.') => Command::Open(link.to_owned()),
             action => Command::Act(Lifecycle::read_action(action).unwrap()),
         };
-        screen = Some(operator.run(&mut session, &command, "").unwrap());
+        screen = Some(operator::run(&mut session, &command, "").unwrap());
     }
     screen.unwrap()
 }
@@ -34,7 +32,9 @@ fn a_hold_changes_nothing_and_lists_the_missing_evidence() {
         assert_eq!(held.view, after(before).view);
         let note = held.note.unwrap();
         assert_eq!((note.decision, note.evidence_needed), (Quarantined, missing));
-        assert_eq!(after(&format!("{before} hold undo")), after(&format!("{before} ")));
+        let undone = after(&format!("{before} hold undo"));
+        assert_eq!((undone.view, undone.is_holding, undone.note), (held.view, false, None));
+        assert_eq!(after(&format!("{before} hold undo redo ")), after(&format!("{before} hold ")));
     }
 }
 
@@ -71,17 +71,37 @@ fn only_no_side_effect_passes_gate_four() {
         let screen = after(&format!("c s1-2 a f {finding} d"));
         assert_eq!((screen.effect, screen.charged, screen.view.record.state), (effect, charged, state));
     }
-    assert_eq!(after("c happened v u").happened, [2]);
-    assert_eq!(after("c u hold a happened").note_effect, SideEffect::Unknown);
+    assert_eq!(after("c happened v u undo undo").effect, SideEffect::Happened);
+    assert_eq!(after("c u hold a happened").note.unwrap().effect, SideEffect::Unknown);
     assert_eq!(after("3.lifecycle.c~u~v~u.2.e redo redo").effect, SideEffect::Unknown);
 }
 
 #[test]
-fn a_link_uses_version_three_only_to_carry_a_hold_or_a_finding() {
+fn undo_after_happened_takes_back_only_that_finding() {
+    let refused = Answer::Held { at: Checkpoint::Redrive, reason: HoldReason::UnknownEffect };
+    for commands in ["c a s1-2 f u happened undo d", "c s1-2 f u a happened undo d"] {
+        let screen = after(commands);
+        assert_eq!((screen.effect, screen.answer), (SideEffect::Unknown, Some(refused)), "{commands}");
+    }
+}
+
+#[test]
+fn a_hold_ends_with_the_next_change_and_not_before() {
+    for unchanged in ["hold", "w", "k", "o"] {
+        let screen = after(&format!("c hold {unchanged}"));
+        assert_eq!((screen.is_holding, screen.moments.len()), (true, 3), "{unchanged}");
+    }
+    assert!(!after("c hold t").is_holding);
+    assert!(after("c hold t undo").is_holding);
+}
+
+#[test]
+fn a_link_uses_version_five_only_to_carry_a_hold_or_a_finding() {
     for (commands, link) in [
         ("c u ", "1.lifecycle.c~u"),
-        ("c hold", "3.lifecycle.c..o"),
-        ("c happened a hold", "3.lifecycle.c~u~a..oe"),
+        ("c hold ", "5.lifecycle.c~hold"),
+        ("c happened a hold t ", "5.lifecycle.c~happened~a~hold~t"),
+        ("c hold undo", "5.lifecycle.c~hold.1"),
     ] {
         assert_eq!(after(commands).link.as_deref(), Some(link));
         assert_eq!(after(link), after(commands));

@@ -1,8 +1,8 @@
 //! "Predict first" offers every outcome that the controls can produce, plus at most one that they cannot.
 
 use lifecycle::{
-    Action, Answer, Approval, Body, Fixture, Lifecycle, Move, OperationId, OutsideEffect, Policy, Prospect,
-    Remediation, Rules, StateName, World,
+    Action, Answer, Approval, Body, Fixture, Lifecycle, Move, OperationId, Policy, Prospect, Remediation,
+    Rules, SideEffect, StateName, World,
 };
 use machine::Machine;
 
@@ -24,7 +24,7 @@ fn control_values(lab: &Lifecycle) -> Vec<Vec<Fixture>> {
     vec![
         vec![Fixture::Approval(Approval::Granted), Fixture::Approval(Approval::Missing)],
         vec![Fixture::Remediation(Remediation::Fixed), Fixture::Remediation(Remediation::NotFixed)],
-        vec![Fixture::OutsideEffect(OutsideEffect::Known), Fixture::OutsideEffect(OutsideEffect::Unknown)],
+        vec![Fixture::SideEffect(SideEffect::None), Fixture::SideEffect(SideEffect::Unknown)],
         [0, expired.saturating_sub(1), expired, u32::MAX].map(Fixture::Clock).into(),
         vec![Fixture::RestoreOperationId, id("other"), id("")],
         [&[][..], &[1], &[2], &[1, 2], &[3]]
@@ -98,7 +98,7 @@ fn sample_states(lab: &Lifecycle) -> Vec<World> {
         with(&[Action::Turn(Fixture::ChangeOneByte)]),
         with(&[Action::Turn(Fixture::Candidate(Some(body(r#"{"schema_version":3}"#))))]),
         with(&[Action::Redrive]),
-        with(&[Action::Redrive, Action::Turn(Fixture::OutsideEffect(OutsideEffect::Unknown))]),
+        with(&[Action::Redrive, Action::Turn(Fixture::SideEffect(SideEffect::Unknown))]),
         with(&[Action::Redrive, Action::Consume]),
         with(&[Action::Redrive, Action::Consume, place(StateName::Quarantined)]),
         with(&[Action::Redrive, Action::Redrive]),
@@ -146,7 +146,9 @@ fn choices_are_all_reachable_outcomes_plus_at_most_one_distractor() {
                 let code = |answer: &Answer| match answer {
                     Answer::Moved(state) | Answer::Unchanged(state) => state.code(),
                     Answer::Held { reason, .. } => reason.code(),
-                    Answer::Turned | Answer::Refused(_) => unreachable!("no move answers this"),
+                    Answer::Holding | Answer::Turned | Answer::Refused(_) => {
+                        unreachable!("no move answers this")
+                    }
                 };
                 let mut codes: Vec<_> = prospects.iter().map(|it| code(&it.answer)).collect();
                 codes.sort_unstable();

@@ -1,8 +1,8 @@
 //! History and links: any navigation gives the same state as replaying its path, and links round-trip exactly.
 
 use lifecycle::{
-    Action, Answer, Approval, Body, Fixture, Lifecycle, Link, OperationId, OutsideEffect, Remediation,
-    Session, SessionViews as _, StateName,
+    Action, Answer, Approval, Body, Fixture, Lifecycle, Link, OperationId, Remediation, Session,
+    SessionViews as _, SideEffect, StateName,
 };
 use machine::{History, LinkFault, MAX_LINK, Machine, MomentId, MomentPlace};
 use proptest::prelude::*;
@@ -17,10 +17,10 @@ fn fixture() -> impl Strategy<Value = Fixture> {
         any::<u32>().prop_map(Fixture::Clock),
         proptest::collection::btree_set(any::<u32>(), 0..4)
             .prop_map(|set| Fixture::Supported(set.into_iter().collect())),
-        any::<bool>().prop_map(|unknown| Fixture::OutsideEffect(if unknown {
-            OutsideEffect::Unknown
+        any::<bool>().prop_map(|unknown| Fixture::SideEffect(if unknown {
+            SideEffect::Unknown
         } else {
-            OutsideEffect::Known
+            SideEffect::None
         })),
         "[a-z\u{e01}\u{1f600}\"~.<]{0,9}".prop_map(|text| {
             Fixture::Body(body(&format!("{{\"a\":{:?}}}", text.replace(['"', '\u{e01}'], "ก"))))
@@ -211,7 +211,7 @@ fn an_invalid_link_returns_the_matching_error() {
         ("1", LinkFault::Broken),
         ("x.lifecycle.c", LinkFault::Broken),
         ("0.lifecycle.c", LinkFault::Broken),
-        ("5.lifecycle.c", LinkFault::Newer),
+        ("6.lifecycle.c", LinkFault::Newer),
         ("99.lifecycle.anything", LinkFault::Newer),
         ("2.streams.c", LinkFault::OtherLab),
         ("1.streams.c", LinkFault::OtherLab),

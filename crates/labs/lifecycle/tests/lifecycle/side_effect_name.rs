@@ -1,6 +1,6 @@
 //! Tests for the side effect's name, which version 4 links carry.
 
-use lifecycle::operator::{Command, Operator};
+use lifecycle::operator::{self, Command};
 use lifecycle::{Action, Lifecycle, Link, MAX_SIDE_EFFECT_CHARS, Rules, Session, SessionViews as _};
 use machine::LinkFault;
 
@@ -38,11 +38,11 @@ fn a_damaged_name_or_one_in_an_older_version_is_rejected() {
 }
 
 #[test]
-fn a_hold_and_other_rules_keep_the_name_and_its_version() {
+fn a_hold_and_other_rules_keep_the_name() {
     let mut session = opened(&format!("4.lifecycle.c.....{NAME}")).unwrap();
-    let screen = Operator::default().run(&mut session, &Command::Hold, "").unwrap();
+    let screen = operator::run(&mut session, &Command::Act(Action::Hold), "").unwrap();
     assert_eq!(screen.side_effect.as_deref(), Some("Email sent"));
-    assert_eq!(screen.link, Some(format!("4.lifecycle.c..o...{NAME}")));
+    assert_eq!(screen.link, Some(format!("5.lifecycle.c~hold.....{NAME}")));
     session.replay_under(Rules::read("r5").unwrap(), 1).unwrap();
     assert_eq!(session.link(""), Ok(format!("4.lifecycle.c...p3-1-12~r5..{NAME}")));
 }

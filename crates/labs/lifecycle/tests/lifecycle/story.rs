@@ -1,6 +1,6 @@
 //! The cases of the main lab: each failure happens without its gate, and not with it.
 
-use lifecycle::operator::{Command, LabScreen, Operator};
+use lifecycle::operator::{self, Command, LabScreen};
 use lifecycle::{Action, Body, Checkpoint, Fixture, Lifecycle, Session, StateName, Verdict};
 use serde_json::Value;
 
@@ -13,7 +13,7 @@ fn lab_cases() -> Vec<Value> {
 
 fn open(case: &Value, step: &str) -> LabScreen {
     let command = Command::Open(case["links"][step].as_str().unwrap().to_owned());
-    Operator::default().run(&mut Session::new(Lifecycle::course()), &command, "").unwrap()
+    operator::run(&mut Session::new(Lifecycle::course()), &command, "").unwrap()
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn the_message_cards_fields_agree_with_a_json_parser() {
     ] {
         let edit = Fixture::Body(Body::parse(body.as_bytes()).unwrap());
         let mut session = Session::new(Lifecycle::course());
-        let screen = Operator::default().run(&mut session, &Command::Act(Action::Turn(edit)), "").unwrap();
+        let screen = operator::run(&mut session, &Command::Act(Action::Turn(edit)), "").unwrap();
         let field = |(name, value): (String, Value)| {
             let is_changed = original.get(&name) != Some(&value);
             serde_json::json!({ "name": Value::from(name).to_string(), "value": value.to_string(), "is_changed": is_changed })

@@ -1,8 +1,8 @@
 //! Tests for the UI's views: recorded gate inputs, identity, bodies and available moves.
 
 use lifecycle::{
-    Action, ActionView, Approval, Body, Fixture, Lifecycle, OperationId, OutsideEffect, Remediation, Session,
-    SessionViews as _, StateName,
+    Action, ActionView, Approval, Body, Fixture, Lifecycle, OperationId, Remediation, Session,
+    SessionViews as _, SideEffect, StateName,
 };
 use machine::Machine;
 use serde_json::{Value, json};
@@ -45,7 +45,7 @@ fn the_initial_view_has_every_field() {
             "operation_id": "video-review-17", "original_operation_id": "video-review-17",
             "operation_id_same": true, "trace_id": "trace-demo-17", "created_at": 0, "age": 0, "alive": true,
             "state": "READY", "hold": null, "receives_this_cycle": 0, "total_receives": 0, "redrives": 0,
-            "effect_unknown": false,
+            "effect": "none", "effect_unknown": false,
             "body": {
                 "canonical": "{\"schema_version\":2,\"video_id\":\"V-17\"}", "hash": hash,
                 "schema": "2", "same_as_original": true
@@ -137,7 +137,7 @@ fn the_view_compares_the_id_and_body_with_the_originals() {
     actions.extend([
         set(Fixture::OperationId(OperationId::new("other").unwrap())),
         set(Fixture::Body(Body::parse(b"{}").unwrap())),
-        set(Fixture::OutsideEffect(OutsideEffect::Unknown)),
+        set(Fixture::SideEffect(SideEffect::Unknown)),
     ]);
     let view = view_after(actions.clone());
     let record = &view["record"];
@@ -243,8 +243,8 @@ fn every_action_serializes_with_its_arguments() {
         (set(Fixture::Tick), json!("tick")),
         (set(Fixture::Clock(7)), json!({"clock": 7})),
         (set(Fixture::Supported([2, 1].into())), json!({"supported": [1, 2]})),
-        (set(Fixture::OutsideEffect(OutsideEffect::Unknown)), json!({"effect_unknown": true})),
-        (set(Fixture::OutsideEffect(OutsideEffect::Known)), json!({"effect_unknown": false})),
+        (set(Fixture::SideEffect(SideEffect::Unknown)), json!({"effect_unknown": true})),
+        (set(Fixture::SideEffect(SideEffect::None)), json!({"effect_unknown": false})),
         (set(Fixture::Body(body())), json!({"body": "3"})),
         (set(Fixture::ChangeOneByte), json!("change_one_byte")),
         (set(Fixture::RestoreBody), json!("restore_body")),

@@ -4,7 +4,7 @@ use super::message::{Message, Payload};
 use super::protocol::{Reply, json};
 use super::report::{FieldDifference, Outcome};
 use super::world::{Call, Change, State};
-use lifecycle::{Action, Answer, Approval, Fixture, OutsideEffect, Remediation, StateName};
+use lifecycle::{Action, Answer, Approval, Fixture, Remediation, SideEffect, StateName};
 
 /// The lab's fixture for a change.
 pub(super) fn fixture(change: Change, message: &Message) -> Fixture {
@@ -13,8 +13,8 @@ pub(super) fn fixture(change: Change, message: &Message) -> Fixture {
             Fixture::Supported(message.supported(consumer).iter().copied().collect())
         }
         Change::Age(age) => Fixture::Clock(message.now(age)),
-        Change::UnknownEffect(true) => Fixture::OutsideEffect(OutsideEffect::Unknown),
-        Change::UnknownEffect(false) => Fixture::OutsideEffect(OutsideEffect::Known),
+        Change::UnknownEffect(true) => Fixture::SideEffect(SideEffect::Unknown),
+        Change::UnknownEffect(false) => Fixture::SideEffect(SideEffect::None),
         Change::Body(payload) => Fixture::Body(message.body(payload).clone()),
         Change::OtherId(other) => Fixture::OperationId(message.operation_id(other).clone()),
         Change::State(name) => Fixture::State(name),

@@ -38,9 +38,14 @@ export function restoredBody(link: string): string | undefined {
 
 /** The timeout case for an agent's or an author's message, which can be redriven after the steps `ready`. */
 export function timeoutCase(home: string, ready: string, policy: View['policy']): Case {
-  const after = (steps: string, options = '') => withSteps(home, `${ready}~u${steps}`, options);
+  const after = (steps: string, options = '') => withSteps(home, `${ready}~${steps}`, options);
   const rules = `p${policy.receive_budget}-${policy.redrive_budget}-${policy.ttl}~r12345678~f12345`;
-  const links = { evidence: after(''), hold: after('', 'oe'), redrive: withFields(after('~d~k', 'e'), { rules }), gated: after('~d') };
-  const address = after('', `${fieldOf(home, 'options') ?? ''}${TIMEOUT_QUESTION}`);
+  const links = {
+    evidence: after('u'),
+    hold: after('happened~hold'),
+    redrive: withFields(after('happened~d~k'), { rules }),
+    gated: after('u~d'),
+  };
+  const address = after('u', `${fieldOf(home, 'options') ?? ''}${TIMEOUT_QUESTION}`);
   return { name: 'known_effect', address, correct: 'hold', afterHold: 'redrive', links };
 }

@@ -36,8 +36,8 @@ const SHARED_STEPS = 2;
 /** The course's message or the agent's call is in the DLQ for the first time, and the learner has not yet tried to get it out. */
 function isUndecided({ screen, run, hasCases, isNested }: PanelContext): boolean {
   const isOnlyReceived = screen.path.every(({ at }) => at === 'receive');
-  const hasDeployed = actionsTaken(screen).includes('supported');
-  return hasCases && !isNested && entryOf(run) !== undefined && isOnlyReceived && !hasDeployed && screen.holds.length === 0;
+  const hasDecided = actionsTaken(screen).some((name) => name === 'supported' || name === 'hold');
+  return hasCases && !isNested && entryOf(run) !== undefined && isOnlyReceived && !hasDecided;
 }
 
 export class FirstDecision {

@@ -61,7 +61,7 @@ export class CaseNavigator {
   readonly #host: LabShell;
   readonly #run: LabRun;
   readonly #answers = savedAnswers();
-  readonly #sentBody = trial(undefined, (engine) => engine.view().record.body.canonical);
+  readonly #sentBody = trial(undefined, (engine) => engine.run('show').view.record.body.canonical);
   #last: Opened | undefined;
   /** The anchor that *Cases* returns to from another mode; at first, the first unanswered case. */
   lastCase: string = RESUME;

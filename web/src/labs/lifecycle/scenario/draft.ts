@@ -1,6 +1,7 @@
 // What is typed into the scenario form, and what the core says about it.
+import type { Scenario } from '../../../core/lifecycle-inputs.ts';
 import { isRefused, type Refused } from '../../../core/refused.ts';
-import type { LabScreen, Start } from '../../../core/view.ts';
+import type { LabScreen } from '../../../core/view.ts';
 import { wholeNumber } from '../../../ui/shell/typed-number.ts';
 import { prepareRedrive, trial } from './trial.ts';
 
@@ -23,16 +24,13 @@ export interface Review {
 /** A link has at most 8,000 characters; the rest is left for the learner's steps. */
 const MAX_SCENARIO_LINK = 7000;
 
-/** Valid values for the parts of a policy that are not being validated. */
-const POLICY = { receive_budget: 1, redrive_budget: 1, ttl: 1 };
-
-const STARTS: Record<Field, (text: string, policy?: Start['policy']) => Start> = {
+const STARTS: Record<Field, (text: string, policy?: Scenario['policy']) => Scenario> = {
   operation_id: (text) => ({ operation_id: text.trim() }),
   side_effect: (text) => (text.trim() ? { side_effect: text.trim() } : {}),
   body: (text) => ({ body: new TextEncoder().encode(text) }),
-  receive_budget: (text, policy = POLICY) => ({ policy: { ...policy, receive_budget: wholeNumber(text) } }),
-  redrive_budget: (text, policy = POLICY) => ({ policy: { ...policy, redrive_budget: wholeNumber(text) } }),
-  ttl: (text, policy = POLICY) => ({ policy: { ...policy, ttl: wholeNumber(text) } }),
+  receive_budget: (text, policy) => ({ policy: { ...policy, receive_budget: wholeNumber(text) } }),
+  redrive_budget: (text, policy) => ({ policy: { ...policy, redrive_budget: wholeNumber(text) } }),
+  ttl: (text, policy) => ({ policy: { ...policy, ttl: wholeNumber(text) } }),
   supported: (text) => ({ supported: (text.match(/[^\s,]+/g) ?? []).map((version) => wholeNumber(version.replace(/^v/i, ''))) }),
 };
 
@@ -49,7 +47,7 @@ function problemOf(field: Field, text: string): Problem | undefined {
 
 export function review(draft: ScenarioDraft): Review {
   const problems: Review['problems'] = {};
-  const start: Start = {};
+  const start: Scenario = {};
   for (const field of FIELDS) {
     const problem = problemOf(field, draft[field]);
     if (problem) problems[field] = problem;
@@ -77,5 +75,5 @@ export function draftOf(home: string): ScenarioDraft {
 /** A canonical body with `schema_version` 2. The member is appended, because the core keeps the last of two equal keys. */
 export function withSchemaVersion(canonical: string): string {
   const body = `${canonical.slice(0, -1)}${canonical === '{}' ? '' : ','}"schema_version":2}`;
-  return trial(STARTS.body(body), (engine) => engine.view().record.body.canonical);
+  return trial(STARTS.body(body), (engine) => engine.run('show').view.record.body.canonical);
 }

@@ -1,11 +1,12 @@
 // Runs a scenario in a temporary lab of the core, to validate it and to see where it leads.
 import { LifecycleLab } from 'bindings/lifecycle.js';
+import type { Scenario } from '../../../core/lifecycle-inputs.ts';
 import { fieldOf } from '../../../core/links.ts';
-import type { LabScreen, Start } from '../../../core/view.ts';
+import type { LabScreen } from '../../../core/view.ts';
 import { LifecycleEngine } from '../lifecycle-client.ts';
 
 /** The core must be loaded. Throws what the core refuses. */
-export function trial<Result>(start: Start | undefined, use: (engine: LifecycleEngine) => Result): Result {
+export function trial<Result>(start: Scenario | undefined, use: (engine: LifecycleEngine) => Result): Result {
   const lab = new LifecycleLab(start);
   try {
     return use(new LifecycleEngine(lab));
@@ -26,7 +27,7 @@ export function prepareRedrive(engine: LifecycleEngine, options = ''): LabScreen
 /** The steps from `home` to a message that can be redriven; undefined if the scenario has no such state. */
 export function stepsToRedrive(home: string): string | undefined {
   const { guide, link } = trial(undefined, (engine) => {
-    engine.open(home);
+    engine.run({ open: home });
     return prepareRedrive(engine);
   });
   return guide.advice === 'redrive' && link ? fieldOf(link, 'steps') : undefined;

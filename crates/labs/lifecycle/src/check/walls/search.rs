@@ -4,7 +4,7 @@ use super::lane::FAULTS;
 use crate::check::adversary::Adversary;
 use crate::check::situation::{Payload, Situation};
 use crate::gate::{Gate, GateSet};
-use crate::record::OutsideEffect;
+use crate::record::SideEffect;
 use crate::state::{State, StateName};
 use crate::world::World;
 use machine::{Bounds, Check, Ended, Model, Transition};
@@ -86,7 +86,7 @@ pub(super) fn situation(world: &World, model: &Adversary) -> Situation {
         life,
         now: age.min(policy.ttl.saturating_add(1)),
         supported: world.supported.supports(record.body.schema()),
-        effect_known: record.outside_effect == OutsideEffect::Known,
+        effect_known: record.side_effect == SideEffect::None,
         id_intact: record.operation_id_intact(),
         body: if record.is_original(&record.body) { Payload::Original } else { Payload::Changed },
         approved: true,
