@@ -28,6 +28,14 @@ async function inked(place: Place): Promise<string[]> {
   return [...STATES.filter((state) => texts.includes(state)), ...(texts.includes('8') ? ['gates'] : [])];
 }
 
+/** The parts of which anything is drawn, however faintly. */
+const drawn = (place: Place): Promise<string[]> =>
+  place
+    .locator('svg.diagram [data-part]')
+    .evaluateAll((all) =>
+      [...new Set(all.filter((it) => it.checkVisibility({ opacityProperty: true })).map((it) => it.dataset['part'] ?? ''))].sort(),
+    );
+
 const WHOLE = [...STATES, 'gates'];
 
 /** Where each state and gate is within the diagram. */
@@ -44,6 +52,7 @@ async function expectGrowth(place: Place): Promise<void> {
   const atStart = await places(place);
   const inDlq = ['READY', 'RETRY', 'QUARANTINED'];
   expect(await inked(place)).toEqual(['READY']);
+  expect(await drawn(place)).toEqual(['READY']);
   for (const [control, parts] of [
     ['[data-forward]', inDlq],
     ['[data-option=resend]', [...inDlq, 'HELD']],
@@ -54,6 +63,7 @@ async function expectGrowth(place: Place): Promise<void> {
   ] as const) {
     await place.locator(control).press('Enter');
     await expect.poll(() => inked(place), control).toEqual([...parts, 'gates']);
+    expect(await drawn(place)).toEqual([...parts, 'gates'].sort());
     expect(await places(place)).toEqual(atStart);
   }
 }

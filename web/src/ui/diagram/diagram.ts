@@ -31,7 +31,7 @@ export interface DiagramInput extends GateRowInput {
   isWorried: boolean;
   /** Replaces the line about the gates. It is above `missed`, if there is one. */
   caption: string | undefined;
-  /** These are faint outlines without text. */
+  /** These keep their places, but are not drawn. */
   unreached: LaterPart[] | undefined;
   /** What is to the right of the consumer. */
   downstream: unknown;
@@ -117,7 +117,7 @@ export function diagram(input: DiagramInput, description: string, words: Diagram
     aria-label=${description}
   >
     ${guard([geometry, words], () => background(geometry, words))}
-    ${missed || [...path, next].some((it) => it?.refused_by) ? nothing : svg`<g class="possible" data-part="gates">${arrow(geometry.refusal, 'idle')}</g>`}
+    ${missed || [...path, next].some((it) => it?.refused_by) ? nothing : svg`<g class="possible" data-part="HELD">${arrow(geometry.refusal, 'idle')}</g>`}
     ${path.map((transition) => draw(transition, 'taken'))}${usedLabels(used, geometry, words)}
     ${next ? draw(next, next.refused_by ? 'refusal' : 'ahead') : nothing}
     ${guard([geometry, words, isWorried], () => consumer(geometry, words, isWorried))}${input.downstream}

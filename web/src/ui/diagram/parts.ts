@@ -1,4 +1,4 @@
-// The parts of the lifecycle diagram that can be faint outlines until the message reaches them. Each has `data-part`.
+// The parts of the lifecycle diagram that are not drawn until the message reaches them. Each has `data-part`.
 import { css, unsafeCSS } from 'lit';
 import type { EdgeName } from './geometry.ts';
 
@@ -16,18 +16,14 @@ export const PART_OF_EDGE: Partial<Record<EdgeName, LaterPart>> = {
 
 const UNREACHED = unsafeCSS(LATER_PARTS.map((part) => `[data-unreached~=${part}] [data-part=${part}]`).join());
 
-/** The text is transparent, so that it keeps its place and a screen reader still has it. A gate with the focus is shown. */
+/** A part is transparent, so that it keeps its place and a screen reader still has it. A gate with the focus is shown. */
 export const partStyles = css`
   :is(${UNREACHED}):not(:focus-within) {
-    opacity: 0.35;
+    opacity: 0;
     pointer-events: none;
-    & text {
-      opacity: 0;
-    }
   }
   @media (prefers-reduced-motion: no-preference) {
-    [data-unreached] [data-part],
-    [data-unreached] [data-part] text {
+    [data-unreached] [data-part] {
       transition: opacity 0.3s;
     }
   }
