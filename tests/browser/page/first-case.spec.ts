@@ -178,6 +178,23 @@ test.describe('on a laptop', () => {
     }
   });
 
+  test('case 1 is finished by its last move, and not by a link to its end', async ({ lab, page, context }) => {
+    const tab = await context.newPage();
+    const returning = new Lab(tab, 'en');
+    await open(tab, './#1.lifecycle.c~s1-2~f~a~d~k');
+    await open(tab, './');
+    await expect(returning.forward).toHaveAttribute('data-action', 'receive_cycle');
+
+    await lab.forward.click();
+    await page.locator('[data-option=deploy]').click();
+    for (const action of ['work', 'redrive', 'consume'] as const) await lab.forward.and(lab.move(action)).click();
+    await expect(lab.forward).toHaveAttribute('data-action', 'next');
+    await open(tab, './');
+    await expect(returning.forward).toHaveText(`${navigation.continue}: ${navigation.stops.lifecycle}`);
+    await returning.forward.click();
+    await expect(returning.picker).toHaveValue('story4');
+  });
+
   test('the home page continues at the first unanswered case, and offers that only there', async ({ page, context }) => {
     const lab = new Lab(page, 'en');
     for (const anchor of ['story4', 'story-no-effect']) {

@@ -53,5 +53,5 @@ export interface CaseStep extends Staging {
   /** What follows the cases, with a link. */
   outlook?: TemplateResult | undefined;
   /** Replaces the picture and the gates. */
-  recap?: TemplateResult;
+  recap?: TemplateResult[];
 }

@@ -285,6 +285,8 @@ export class LifecycleLabElement extends LabShell {
     if (this.#showsSiteOpening && changedGate(this.#run.last)) this.#takeDetour();
     const { screen, predictions, last, count } = this.#run;
     this.#shown = count;
+    // Opening somebody's link to a finished run finishes nothing.
+    if (this.#hasCases && typeof last === 'object' && 'moved' in last) this.cases?.recordFirstCase();
     this.pointed = undefined;
     this.#travel.start(this.#run, this.geometry);
     // The focus returns to what opened a panel only as long as no other step follows.

@@ -1,6 +1,6 @@
 // The cases that the learner decides. Each stage is a link that the core replays; `crates/labs/lifecycle/tests/lifecycle/story.rs` checks every outcome.
 import { fieldOf, withFields } from '../../../core/links.ts';
-import type { View } from '../../../core/view.ts';
+import type { Gate, View } from '../../../core/view.ts';
 import type { StoryGate } from '../../../ui/gates.ts';
 import { TIMEOUT_QUESTION } from '../link-options.ts';
 import { withSteps } from '../scenario/link.ts';
@@ -29,6 +29,15 @@ export const cases = data as (Case & { anchor: string })[];
 
 /** Cases 2 to 6. */
 export const mainCases: typeof cases = cases.slice(0, 5);
+
+export const extraCases: typeof cases = cases.slice(mainCases.length);
+
+/** The gate that a case is about, whether it passes or not. */
+export function gateOf({ name }: Case): Gate {
+  if (name === 'no_effect') return 'known_effect';
+  if (name === 'same_hash') return 'body';
+  return name === 'near_expiry' || name === 'final' ? 'age' : name;
+}
 
 /** The body that a case's link stores, as it was written; the core keeps only its canonical form. */
 export function restoredBody(link: string): string | undefined {

@@ -8,6 +8,7 @@ import type { CSSResult } from 'lit';
 import { isTourLink } from '../../../core/links.ts';
 import type { Challenge } from '../../../core/view.ts';
 import { decisionStyles } from '../../../ui/decision/styles.ts';
+import { gateNumber } from '../../../ui/picture/gate-number.ts';
 import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import type { LabShell } from '../../../ui/shell/lab-shell.ts';
 import type { MenuEntry } from '../../../ui/shell/picker.ts';
@@ -25,7 +26,8 @@ import { stepsToRedrive, trial } from '../scenario/trial.ts';
 import situations from '../situations.json';
 import { labWords } from '../words.en.ts';
 import { Attempt } from './attempt.ts';
-import { cases, mainCases, timeoutCase } from './cases.ts';
+import { cases, extraCases, gateOf, mainCases, timeoutCase } from './cases.ts';
+import { askToClear, clearDialog } from './clear-dialog.ts';
 import { exhibitStyles } from './exhibit.ts';
 import { FirstDecision } from './first-decision.ts';
 import { type Choice, clearAnswers, isComplete, markOver, RESUME, saveAnchor, saveAnswers, savedAnswers } from './progress.ts';
@@ -122,15 +124,19 @@ export class CaseNavigator {
     const words = this.#words;
     const lab = labWords[this.#host.language];
     const text = toolsTexts[this.#host.language];
-    const status = (name: string, correct: Choice) => (gradeOf({ name, correct }, this.#answers) === 'correct' ? '✓' : undefined);
-    const all = cases.map(({ name, anchor, correct }) => ({ id: anchor, title: words.cases[name].title, status: status(name, correct) }));
+    const status = (it: { name: string; correct: Choice }) => (gradeOf(it, this.#answers) === 'correct' ? '✓' : undefined);
+    const entry = (it: (typeof cases)[number]) => ({ id: it.anchor, title: words.cases[it.name].title, status: status(it) });
     return [
-      { ...firstEntry(lab), status: status(firstCase.name, firstCase.correct) },
-      ...all.slice(0, mainCases.length).map((entry, index) => ({ ...entry, title: `${lab.menu.number(index + 2)}: ${entry.title}` })),
+      { ...firstEntry(lab), status: status(firstCase) },
+      ...mainCases.map(entry).map((it, index) => ({ ...it, title: `${lab.menu.number(index + 2)}: ${it.title}` })),
       { id: RECAP, title: words.recap },
       ...modeEntries(this.#run, lab),
       ...examples.map(({ link }) => ({ id: link, title: text.situations.names.budget_used, group: lab.modes.free })),
-      ...all.slice(mainCases.length).map((entry) => ({ ...entry, group: words.groups.more })),
+      ...extraCases.map((it) => ({
+        ...entry(it),
+        status: `${words.aboutGate(gateNumber[gateOf(it)])} ${status(it) ?? ''}`.trim(),
+        group: words.groups.more,
+      })),
       ...challenges.map(({ name, anchor }) => ({ id: anchor, title: words.challenges[name].title, group: words.groups.challenges })),
     ];
   }
@@ -195,20 +201,25 @@ export class CaseNavigator {
     run.playFreely();
   }
 
-  /** Returns to the start of the case or challenge. In the recap it clears the answers. */
+  /** Returns to the start of the case or challenge. In the recap it offers to clear the answers. */
   reset(): void {
     const { id, attempt } = this.#opened ?? {};
     if (attempt) {
       attempt.restart();
     } else if (id === RECAP) {
-      this.#answers.clear();
-      clearAnswers();
-      this.open(FIRST_CASE);
+      askToClear(this.#host.renderRoot);
     } else if (id && isTourLink(id)) {
       this.open(id);
     } else {
       this.#restartScenario();
     }
+  }
+
+  #clear({ focusTask }: PanelContext): void {
+    this.#answers.clear();
+    clearAnswers();
+    this.open(FIRST_CASE);
+    focusTask();
   }
 
   readonly #restartScenario = (): void => {
@@ -235,9 +246,15 @@ export class CaseNavigator {
     saveAnswers(this.#answers, this.#answers.size > cases.length);
   }
 
+  /** Stores that case 1 is finished, if it is. */
+  recordFirstCase(): void {
+    const { screen } = this.#run;
+    if (this.current === FIRST_CASE && screen?.task === 'done' && screen.charged === 1) this.#record(firstCase.name, 'redrive');
+  }
+
   /** The next entry of the same group; after its last, the site's next page. */
   #onward(context: PanelContext): LabAction {
-    const { text, screen, hasCases, focusTask } = context;
+    const { text, hasCases, focusTask } = context;
     const { nextPage } = this.#host;
     const { current } = this;
     const again = {
@@ -259,7 +276,7 @@ export class CaseNavigator {
     const [here, next] = entries.slice(entries.findIndex(({ id }) => id === current));
     if (!next || next.group !== here?.group) return end;
     const run = () => {
-      if (current === FIRST_CASE && screen.task === 'done' && screen.charged === 1) this.#record(firstCase.name, 'redrive');
+      this.recordFirstCase();
       this.visit(next.id);
       focusTask();
     };
@@ -287,7 +304,12 @@ export class CaseNavigator {
     if (id === RECAP) {
       const result = { code: '', words: score(this.#answers, words), tone: '' } as const;
       const outlook = this.#host.nextPage?.outlook;
-      return { recap: recap(this.#answers, words, this.visit), result, outlook, forward: onward(), actions: [] };
+      const open = (anchor: string): void => {
+        this.visit(anchor);
+        context.focusTask();
+      };
+      const parts = [recap(this.#answers, words, open), clearDialog(words, () => this.#clear(context))];
+      return { recap: parts, result, outlook, forward: onward(), actions: [] };
     }
     const challenge = challenges.find(({ anchor }) => anchor === id)?.name;
     if (challenge) {

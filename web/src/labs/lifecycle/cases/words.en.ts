@@ -192,6 +192,7 @@ export const words = {
     takeaway: ['A timeout means that you do not know.', 'Ask first. If it happened, record that and finish the rest by hand.'],
   },
   groups: { more: 'More cases', challenges: 'Challenges' },
+  aboutGate: (gate: number): string => `(gate ${gate})`,
   evidence: 'Evidence',
   exhibits: {
     sent: 'Sent',
@@ -293,6 +294,12 @@ export const words = {
   grades: { open: 'not answered', correct: 'correct', wrong: 'wrong fix', unsafe: 'unsafe redrive', needless: 'needless hold' },
   missed: 'Missed',
   recap: 'Recap',
+  clear: {
+    question: 'Clear your answers?',
+    lead: 'This clears your answer to every case, and opens case 1. You cannot undo it.',
+    confirm: 'Clear answers',
+    cancel: 'Cancel',
+  },
   rule: 'Redrive when the evidence shows that it is safe, and hold when it does not',
   score: (correct: number, all: number, unsafe: number, needless: number): string =>
     `Correct first choices: ${correct} of ${all}. Unsafe redrives: ${unsafe}. Orders lost to needless holds: ${needless}.`,

@@ -140,6 +140,7 @@ export const words: CasesText = {
     takeaway: ['Timeout แปลว่าเรายังไม่รู้ผล ต้องเช็กก่อน', 'ถ้าทำไปแล้ว ให้บันทึกไว้และทำขั้นที่เหลือให้จบ'],
   },
   groups: { more: 'กรณีเพิ่มเติม', challenges: 'โจทย์ท้าทาย' },
+  aboutGate: (gate) => `(gate ${gate})`,
   evidence: 'หลักฐาน',
   exhibits: {
     sent: 'ต้นฉบับ',
@@ -241,6 +242,12 @@ export const words: CasesText = {
   grades: { open: 'ยังไม่ได้ตอบ', correct: 'ถูกต้อง', wrong: 'แก้ผิดวิธี', unsafe: 'redrive ที่ไม่ปลอดภัย', needless: 'Hold โดยไม่จำเป็น' },
   missed: 'พลาดข้อนี้',
   recap: 'สรุป',
+  clear: {
+    question: 'ล้างคำตอบทั้งหมดไหม?',
+    lead: 'คำตอบของทุกกรณีจะหายไปและกู้คืนไม่ได้ แล้วคุณจะเริ่มใหม่ที่กรณีแรก',
+    confirm: 'ล้างคำตอบ',
+    cancel: 'ยกเลิก',
+  },
   rule: 'Redrive เมื่อหลักฐานยืนยันว่าปลอดภัย ถ้ายังยืนยันไม่ได้ให้ Hold',
   score: (correct, all, unsafe, needless) =>
     `คุณเลือกถูกตั้งแต่ครั้งแรก ${correct} จาก ${all} กรณี มี redrive ที่ไม่ปลอดภัย ${unsafe} ครั้ง และเสียออเดอร์เพราะ Hold โดยไม่จำเป็น ${needless} รายการ`,
