@@ -164,7 +164,7 @@ export function taskLine(step: CaseStep, words: LabWords): TemplateResult {
   const kinds = { story: Boolean(isStory), opening: Boolean(step.isOpening), coded: Boolean(isStory && result?.code.includes(':')) };
   const format = (words: string) => (hasTerms ? withCast(words) : words);
   const sentence = (words: string | undefined) => (words ? html` <span role="none">${format(words)}</span>` : nothing);
-  const line = html`<div class="task ${classMap(kinds)}" role="group" tabindex="-1" ?data-refocus=${options} aria-label=${words.guide.title}>
+  const line = html`<div class="task ${classMap(kinds)}" role="group" tabindex="-1" ?data-refocus=${options ?? evidence} aria-label=${words.guide.title}>
     <p class=${task?.length ? '' : 'unseen'} ${spoken([task, why, unseen])}>${title ? html`<b>${format(title)}</b>` : nothing}${task?.length ? [...sentences, why].map(sentence) : nothing}${unseen ? html` <span class="unseen">${unseen}.</span>` : nothing}</p>
   </div>`;
   return html`<div class="guide" aria-live="polite" aria-atomic="true">${task ? line : nothing}</div>`;
