@@ -2,6 +2,7 @@
 import { type Level, type LevelsEngine, type NamedLevel } from './levels-client.ts';
 import type { Grade, GradeView } from '../../core/types/exercises.ts';
 import type { NoteView, ProspectView } from '../../core/view.ts';
+import type { SavedAttempt } from '../../ui/exercise/saved-attempt.ts';
 import type { Step } from '../../ui/lab.ts';
 import { course, type RuleChoice, written } from '../../labs/model-checker/rules.ts';
 import { answerCode } from '../../labs/lifecycle/code.ts';
@@ -38,6 +39,10 @@ export class Attempt {
   #steps: string | undefined = '';
   /** What was predicted, by the steps up to and with its move. */
   readonly #foretold = new Map<string, string>();
+  /** The lab's link after the last step. */
+  #link = '';
+  /** Every answer to a trace, the wrong ones too. */
+  readonly #answers: string[] = [];
 
   constructor({ name, level }: NamedLevel, engine: LevelsEngine, learner: string | undefined, passed: (name: string, code: string) => void) {
     this.name = name;
@@ -61,10 +66,34 @@ export class Attempt {
     return this.#steps ? this.#steps.split('~') : [];
   }
 
+  /** `steps` is the lab's whole link, and `design` has the predictions, a trace's answers, or the gates' switches. */
+  get saved(): Omit<SavedAttempt, 'exercise'> {
+    const predictions = String(new URLSearchParams([...this.#foretold]));
+    const design = this.trace ? this.#answers.join('~') : this.level.kind === 'rules' ? written(this.rules) : predictions;
+    return { steps: this.#link, design, isChecked: this.isChecked };
+  }
+
+  /** Continues a saved attempt, unless the core cannot replay its link from this exercise's start. */
+  restore({ steps: link, design, isChecked }: SavedAttempt): void {
+    if (this.trace) {
+      for (const code of design.split('~').filter(Boolean)) if (this.trace.question) this.say(code);
+    } else if (this.level.kind === 'rules') {
+      const [saved, start] = [offIn(design), this.rules];
+      const stillOff = (key: keyof typeof saved) => start[key].filter((gate) => saved[key].includes(gate));
+      this.switch({ ...start, redriveOff: stillOff('redriveOff'), consumeOff: stillOff('consumeOff') });
+      if (isChecked) this.check();
+    } else if (link && this.#engine.steps(this.name, link) !== undefined) {
+      for (const [steps, code] of new URLSearchParams(design)) this.#foretold.set(steps, code);
+      this.begin = { link };
+      this.hear({ link });
+    }
+  }
+
   /** A step of the lab: what was done since the start is judged anew. */
-  hear({ link, predicted }: Step): void {
+  hear({ link, predicted }: Pick<Step, 'link' | 'predicted'>): void {
     if (this.level.kind !== 'play' && this.level.kind !== 'note') return;
     this.isChecked = false;
+    this.#link = link;
     this.#steps = this.#engine.steps(this.name, link);
     if (this.#steps !== undefined && predicted) this.#foretold.set(this.#steps, answerCode((predicted as ProspectView).answer));
     this.#judge();
@@ -85,6 +114,7 @@ export class Attempt {
     const { trace } = this;
     if (!trace) return;
     const said = [...trace.said, code];
+    this.#answers.push(code);
     if (trace.say(code)) {
       this.begin = { link: foretelling(trace.link) };
       this.#judge();
@@ -96,6 +126,7 @@ export class Attempt {
 
   switch(rules: RuleChoice): void {
     this.rules = rules;
+    this.isChecked = false;
     this.grade = undefined;
     this.#showStart();
   }

@@ -7,6 +7,7 @@ import { storageKeys } from '../../core/storage.ts';
 import { type Level, LevelsEngine, levels, type NamedLevel } from './levels-client.ts';
 import type { Fault, Step } from '../../ui/lab.ts';
 import { type Levels, LevelsElement, type Standing } from '../../ui/exercise/levels-element.ts';
+import { saveAttempt, savedAttempt } from '../../ui/exercise/saved-attempt.ts';
 import { checkTexts } from '../../labs/model-checker/words.en.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import { type CustomExercise, type ExerciseError, inEachLanguage, loadCustomExercise, loadLinkedExercise } from './custom/load.ts';
@@ -97,7 +98,23 @@ export class LevelsLabElement extends LevelsElement<Level> {
 
   protected begin(chosen: NamedLevel): void {
     this.#kept = undefined;
+    const isFirst = !this.attempt;
     this.attempt = new Attempt(chosen, this.#engine, this.learner, (name, code) => this.pass(name, code));
+    // Only the first attempt of a page continues a saved one. Choosing an exercise always starts it again.
+    const saved = isFirst ? savedAttempt(this.#savedName, this.learner) : undefined;
+    if (saved) this.attempt.restore(saved);
+    if (!isFirst) this.#save();
+  }
+
+  /** The lesson saves its scenes under the exercise's plain name, and an author may change an exercise without renaming it. */
+  get #savedName(): string {
+    return `${this.attempt.name}.${this.attempt.level.version}`;
+  }
+
+  /** A solved exercise has its completion code, and opens at its start again. */
+  #save(): void {
+    const { grade, saved } = this.attempt;
+    saveAttempt({ ...saved, exercise: grade?.passed ? '' : this.#savedName }, this.learner);
   }
 
   protected standing(chosen: NamedLevel): Standing {
@@ -134,6 +151,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
   /** Does something in the present attempt, and shows what came of it. */
   #try(doing: (attempt: Attempt) => void): void {
     doing(this.attempt);
+    this.#save();
     this.requestUpdate();
   }
 
@@ -160,7 +178,10 @@ export class LevelsLabElement extends LevelsElement<Level> {
   }
 
   #onStep(step: Step): void {
-    this.#try((attempt) => attempt.hear(step));
+    this.attempt.hear(step);
+    // A lab that only loads must not replace the attempt that another one on the page has saved.
+    if (!step.initial) this.#save();
+    this.requestUpdate();
     if (step.answer === 'restarted' && this.attempt.level.kind === 'rules') this.begin(this.attempt);
   }
 

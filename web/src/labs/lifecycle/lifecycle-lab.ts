@@ -187,8 +187,13 @@ export class LifecycleLabElement extends LabShell {
     const link = this.start.link || resumed;
     if (optionsIn(link)?.isFreePlay || isTourLink(link) || asksTimeout(link)) await this.bootRest();
     this.#run.begin(engine, this.kept);
+    // An exercise that continues a saved attempt can still be undone as far as its own start.
+    if (this.allowed?.length && this.home && this.home !== link) {
+      this.#run.present(this.home, undefined);
+      this.#firstStep = this.#run.step;
+    }
     this.#openStart(this.start.link || resumed);
-    this.#firstStep = this.#run.step;
+    this.#firstStep ??= this.#run.step;
   }
 
   #openStart(link = this.start.link): void {

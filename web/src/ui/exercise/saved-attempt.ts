@@ -5,7 +5,7 @@ import { sessionStore, storageKeys } from '../../core/storage.ts';
 
 export interface SavedAttempt {
   exercise: string;
-  /** The steps and the chosen design, in link syntax. */
+  /** The steps and the chosen design, in link syntax. The DLQ exercises keep their lab's whole link in `steps`. */
   steps: string;
   design: string;
   reason?: string;
