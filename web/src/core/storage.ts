@@ -10,7 +10,7 @@ const perLearner =
 export const storageKeys = {
   /** The exercises that the teacher chose under *Assigned* in the gradebook. */
   assigned: 'dlq-lab-assigned-v1',
-  /** In `sessionStorage`: the current attempt at a scene of the lesson, or at an idempotency, messaging pattern or scheduler exercise. */
+  /** In `sessionStorage`: the current attempt at a scene of the lesson, or at a DLQ, idempotency, messaging pattern or scheduler exercise. */
   attempt: perLearner('dlq-lab-attempt-v1', String),
   /** The first answer to each triage case. */
   caseAnswers: perLearner('dlq-lab-case-answers-v1'),
