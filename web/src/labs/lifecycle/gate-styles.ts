@@ -115,10 +115,6 @@ export const gateStyles = css`
   }
   .board > .gates:first-child .gate {
     padding-block: 0;
-    /* The evidence comes first, so that the controls stay near the action. */
-    &:has(input) {
-      order: 1;
-    }
   }
   @container (width < 600px) {
     /* An exercise's few controls come first. */

@@ -8,6 +8,7 @@ import { sourceStyles } from '../../ui/source.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { twinStyles } from '../../ui/twin.ts';
 import { panelStyles } from './panels.ts';
+import { predictionStyles } from './prediction-styles.ts';
 import { recordStyles } from './record-panel.ts';
 import { formStyles } from './scenario/styles.ts';
 
@@ -16,4 +17,4 @@ export { decisionNote, dialog, history, labTakeaway, prediction, textView, toolb
 export { ScenarioForm } from './scenario/form.ts';
 export { customWords, textsFor } from './scenario/texts.ts';
 
-export const styles = [factStyles, compareStyles, dialogStyles, noteStyles, questionStyles, sourceStyles, timelineStyles, twinStyles, recordStyles, panelStyles, formStyles];
+export const styles = [factStyles, compareStyles, dialogStyles, noteStyles, questionStyles, sourceStyles, timelineStyles, twinStyles, recordStyles, panelStyles, predictionStyles, formStyles];
