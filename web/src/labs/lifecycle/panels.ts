@@ -73,29 +73,7 @@ export const panelStyles = css`
     width: 36rem;
   }
   @container (width >= 584px) {
-    /* A prediction takes the place of the diagram until it is answered, and the decision note that of the gates. */
-    .compact .stage:has(.question) .scene {
-      display: none;
-    }
-    .compact .question {
-      gap: 0.2rem;
-      padding: 0.4rem;
-      font-size: 0.8rem;
-      line-height: 1.4;
-    }
-    .compact .question .buttons {
-      display: flex;
-      gap: 0.2rem;
-      align-items: stretch;
-    }
-    .compact .question button {
-      flex: 1 1 auto;
-      padding: 0.1rem 0.3rem;
-    }
-    .compact .option code {
-      display: block;
-      font-size: 0.75rem;
-    }
+    /* The decision note takes the place of the gates. */
     .compact .tally {
       font-size: 0.75rem;
       line-height: 1.2;
