@@ -207,3 +207,19 @@ for (const window of ['phone', 'sideways', 'laptop'] as const) {
     });
   });
 }
+
+for (const viewport of [{ width: 360, height: 560 }, windows.phone, windows.laptop]) {
+  test.describe(`in Thai, at ${viewport.width} px`, () => {
+    test.use({ language: 'th', viewport });
+
+    testOf('check')('turning a gate off shows its failing run, and the link that opens it in the lab', async ({ page, opened }) => {
+      await opened();
+      await page.locator('.gate-switches input').last().uncheck();
+      const link = page.getByRole('link', { name: texts.th.lab.views.lifecycle });
+      await expect(link).toBeInViewport({ ratio: 0.99 });
+      for (const state of await page.locator('.diagram .state').all()) await expect(state).toBeInViewport({ ratio: 0.99 });
+      await page.locator('[data-action=result]').click();
+      await expect(link).toHaveAttribute('href', /#1\.lifecycle\.[^.]+\.\.\.p3-1-12~f5$/);
+    });
+  });
+}

@@ -44,6 +44,7 @@ export class CheckLabElement extends LabShell {
   @state() private isDuplicated = false;
   /** Whether the forward button has restored the course's rules, which ends its sequence. */
   @state() private isRestored = false;
+  @state() private hasChosen = false;
 
   @query('dlq-lab-lifecycle') private diagram!: LifecycleLabElement | null;
 
@@ -52,6 +53,8 @@ export class CheckLabElement extends LabShell {
   #autoplay: string | undefined;
   /** Whether those rules came from the double charge button. */
   #isDemo = false;
+  /** Whether a gate's switch chose the rules. Unlike a bound's slider, it takes one press, so the page can then scroll to the run. */
+  #isByGate = false;
   #engine: Promise<LifecycleEngine> | undefined;
   #setDiagramReady = (): void => {};
   readonly #diagramReady = new Promise<void>((resolve) => {
@@ -102,6 +105,8 @@ export class CheckLabElement extends LabShell {
   readonly #choose = (change: Partial<RuleChoice>): void => {
     const choice = { ...rulesIn(this.link), ...change };
     this.#isDemo = false;
+    this.#isByGate = 'redriveOff' in change || 'consumeOff' in change;
+    this.hasChosen = true;
     this.#autoplay = written(choice);
     this.opened = { link: emptyRun(choice) };
   };
@@ -166,10 +171,8 @@ export class CheckLabElement extends LabShell {
     this.#isDemo = false;
     await this.updateComplete;
     this.diagram?.play();
-    if (!isUnasked) {
-      this.diagram?.focus();
-      this.renderRoot.querySelector('.caption')?.scrollIntoView({ block: 'nearest' });
-    }
+    if (!isUnasked) this.diagram?.focus();
+    if (!isUnasked || this.#isByGate) this.renderRoot.querySelector('.caption')?.scrollIntoView({ block: 'nearest' });
     tell.play(this, link, isUnasked);
   }
 
@@ -185,9 +188,11 @@ export class CheckLabElement extends LabShell {
     const forward = this.#forward();
     const offersDemo = forward.run === this.#demo && forward.name === 'demo';
     const context: CheckContext = { search, choice, offersDemo, isDuplicated, sideEffect: this.diagram?.screen?.side_effect, text, words, choose: this.#choose, play: (run) => void this.#play(run, false) };
+    // In a phone's panel, it would cover the run.
+    const hasRoomForSetup = !this.hasChosen || !this.layout || this.layout.hasColumn;
     const views = way ? html`<div class="buttons views">${otherViews('check', link, way, text)}</div>` : nothing;
     const panels = html`<div class="panels">${invariantsPanel(context)}${modelPanel(context)}</div>`;
-    return html`${compact ? html`<h2 class="unseen">${words.title}</h2>` : labHeading(words.title, words.setup)}
+    return html`${compact ? html`<h2 class="unseen">${words.title}</h2>` : labHeading(words.title, hasRoomForSetup ? words.setup : '')}
       <dlq-lab-lifecycle
         .mode=${'replay'}
         .text=${text}
@@ -207,7 +212,7 @@ export class CheckLabElement extends LabShell {
         @dlq-lab-failed=${({ detail }: CustomEvent<Fault>) => tell.failed(this, detail.error)}
         @dlq-lab-crashed=${({ detail }: CustomEvent<Fault>) => tell.crashed(this, detail)}
       >
-        <div slot="task" class="caption">${caption(context, link)}</div>
+        <div slot="task" class="caption">${caption(context, link, way)}</div>
         <div slot="side" class="card ${compact ? 'compact' : ''}">${gatesPanel(context)}${compact ? nothing : necessity(context)}</div>
         ${compact ? nothing : html`<div slot="experiment" class="lab">${panels}${tablePanel(context)}${transitionsPanel(context)}${views}</div>`}
       </dlq-lab-lifecycle>

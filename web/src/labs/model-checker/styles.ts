@@ -16,7 +16,7 @@ const own = css`
     min-height: 44px;
     font-size: 0.9rem;
     font-weight: 600;
-    scroll-margin-block: 1rem;
+    scroll-margin-block: 0.25rem;
   }
   .caption,
   .outcome,
@@ -30,8 +30,12 @@ const own = css`
     width: 2rem;
     accent-color: var(--strong);
   }
-  :is(.caption, .outcome, .invariants) button {
+  :is(.caption, .outcome, .invariants) button,
+  .caption .link-button {
     flex: none;
+  }
+  .caption .link-button {
+    margin-inline-start: auto;
   }
   [slot='side'].card {
     display: flex;
@@ -180,6 +184,14 @@ const own = css`
   }
   /* On a phone, the 13 switches take five rows. */
   @container (width < 560px) {
+    .caption:has(.link-button) {
+      gap: 0.25rem;
+      font-size: 0.8rem;
+    }
+    .caption .link-button {
+      padding-inline: 0.5rem;
+      font-size: 1em;
+    }
     [slot='side'].card {
       padding: 0.3rem 0.4rem 0.5rem;
     }

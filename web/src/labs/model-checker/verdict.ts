@@ -1,6 +1,7 @@
 // The verdict, and the progress of the search or of the run that is playing.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Report } from '../../core/report.ts';
+import { type AddressOf, labLink } from '../../ui/shell/lab-link.ts';
 import { type CheckContext, consequence, formatCount, mainRun, playButton, violations } from './findings.ts';
 import { hasEffect, stepIn } from './links.ts';
 
@@ -21,8 +22,8 @@ function summary(report: Report, context: CheckContext, link: string): { tone: s
 }
 
 /** `link` is the step that the diagram shows. */
-export function caption(context: CheckContext, link: string): unknown {
-  const { search, words } = context;
+export function caption(context: CheckContext, link: string, way: AddressOf): unknown {
+  const { search, text, words } = context;
   const { report, progress, problem } = search;
   if (progress || problem === 'stopped') {
     const bar =
@@ -39,7 +40,11 @@ export function caption(context: CheckContext, link: string): unknown {
   const title = violations(report).length > 0 ? words.counterexample : words.example;
   const step = stepIn(link, run);
   if (step === undefined) return html`<span>${title}</span>${playButton(run, context)}`;
-  return html`<span>${title}: ${words.step(step, run.actions.length)}</span><progress aria-hidden="true" max=${run.actions.length} value=${step}></progress>`;
+  // A phone has room for only one of the two, and the sentence has the step too.
+  const beside = way
+    ? labLink('lifecycle', text.lab.views.lifecycle, link, way)
+    : html`<progress aria-hidden="true" max=${run.actions.length} value=${step}></progress>`;
+  return html`<span>${title}: ${words.step(step, run.actions.length)}</span>${beside}`;
 }
 
 export function verdict(context: CheckContext, link: string): TemplateResult {
