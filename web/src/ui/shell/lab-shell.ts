@@ -49,6 +49,8 @@ export abstract class LabShell extends LitElement {
 
   @state() private phase: 'loading' | 'shown' | 'ready' | 'failed' = 'loading';
   @state() private linkError: Refused | undefined;
+  /** The name of an exercise that was asked for, and that this set does not have. */
+  @state() private missingExercise: string | undefined;
   @state() private isSharing = false;
 
   #link: string | null = '';
@@ -110,6 +112,7 @@ export abstract class LabShell extends LitElement {
   /** Reports the link to a new state; null when the state does not fit into a link. */
   setLink(link: string | null): void {
     this.linkError = undefined;
+    this.missingExercise = undefined;
     this.reportLink(link);
   }
 
@@ -124,8 +127,18 @@ export abstract class LabShell extends LitElement {
   rejectLink(link: string, error: Refused): void {
     this.reportLink(this.#link);
     this.linkError = error;
+    // A link to a run starts with its format version, and an exercise's link is its name.
+    const isName = link === Reflect.get(this, 'level') || (this.kind === 'exercises' && /^[^\d.][^.]*$/.test(link));
+    this.missingExercise = isName ? link : undefined;
     this.#rejectedLink = link.split('/')[0];
     tell.refused(this, error.code, link);
+  }
+
+  /** Says that there is no exercise of this name. The lab stays where it is. */
+  protected rejectExercise(name: string): void {
+    this.reportLink(this.#link);
+    this.missingExercise = name;
+    tell.refused(this, 'unknown_level', name);
   }
 
   /**
@@ -255,14 +268,17 @@ export abstract class LabShell extends LitElement {
   }
 
   protected override render(): TemplateResult | typeof nothing {
-    const { phase, text, linkError } = this;
+    const { phase, text, linkError, missingExercise } = this;
     if (phase === 'failed') return nothing;
     const content = phase === 'loading' ? undefined : this.content();
     if (content === undefined) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
     const dialog = () =>
       html`<dlq-share .lab=${this.labToShare()} .labTitle=${this.#sharedTitle} .kind=${this.kind} .link=${this.#sharedLink} .omitted=${this.omitted()} .language=${this.language} .way=${this.way} .selfStudy=${this.selfStudy} @close=${this.#closeShare}></dlq-share>`;
+    const problem = missingExercise
+      ? text.chrome.unknownExercise(missingExercise)
+      : linkError && text.errors.of[linkError.code](linkError.detail);
     return html`<div class="lab" aria-busy=${phase !== 'ready'}>
-        ${linkError ? html`<p class="problem" role="alert">${text.errors.of[linkError.code](linkError.detail)}</p>` : nothing}
+        ${problem ? html`<p class="problem" role="alert">${problem}</p>` : nothing}
         ${content}
       </div>
       ${this.isSharing ? dialog() : nothing}`;

@@ -38,6 +38,8 @@ export const en = {
     missingFile: 'This file is missing, blocked or from another version. Publish the labs folder of the same build, with the same CORS header as dlq-lab.js:',
     crashed: 'The lab hit an internal error and was reset. Please report what you did just before.',
     unknownLab: (lab: string) => `There is no lab named "${lab}".`,
+    unknownExercise: (name: string) =>
+      `This set has no exercise named "${name}", so another one is shown. Check the name, or tell the author of the link or page.`,
   },
   lab: {
     keys: 'Keyboard shortcuts',
