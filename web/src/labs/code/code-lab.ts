@@ -138,7 +138,7 @@ export class CodeLabElement extends ToolShell {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('level') && this.level && !this.start.link) this.openLink(this.level);
     const { task, drafts } = this.#workspace;
-    if (!this.hasUpdated && !this.start.link) this.setLink(task);
+    if (!this.hasUpdated && !this.start.link && !this.level) this.setLink(task);
     if (this.hasUpdated && changed.has('learner')) this.#workspace.open({ task, language: drafts.language });
     if (this.hasUpdated && changed.has('python')) this.#preloadPython();
     if (changed.has('learner')) this.#platformPasses = this.learner === undefined ? undefined : new PlatformPasses(this.learner);
