@@ -96,7 +96,7 @@ export class CasesLabElement extends ToolShell {
     if (changed.has('level') && this.level) {
       const named = caseNamed(this.level);
       if (named) this.#open(named);
-      else tell.refused(this, 'unknown_level', this.level);
+      else this.rejectExercise(this.level);
     }
     super.willUpdate(changed);
     if (changed.has('solved')) void this.#completion.takeHostCodes();

@@ -158,10 +158,12 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const { name } = this.present;
     const wanted = changed.has('start') ? this.start.link : changed.has('level') ? this.level : name;
     if (wanted !== name && !this.#levels?.isCustom) this.#choose(wanted);
+    // A corrected name may be that of the exercise on screen.
+    else if ((changed.has('start') || changed.has('level')) && !this.#levels?.isCustom) this.setLink(name);
     if (changed.has('solved')) void this.#set.takeHostCodes();
   }
 
-  /** Begins a level; the first one that is open when there is none of this name. */
+  /** Begins an exercise, by default the first unsolved one. An unknown name keeps the current attempt. */
   #choose(wanted: string): void {
     const all = this.#levels?.all ?? [];
     const open = all.find(({ name }) => !this.#set.progress?.solved.has(name)) ?? all[0];
@@ -169,10 +171,13 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const chosen = named ?? open;
     if (!chosen) return;
     const isCustom = this.#levels?.isCustom;
-    if (wanted && !named && !isCustom) tell.refused(this, 'unknown_level', wanted);
-    this.hints = 0;
-    this.again(chosen);
-    this.setLink(isCustom ? '' : chosen.name);
+    const isUnknown = wanted && !named && !isCustom;
+    if (!isUnknown || !this.present) {
+      this.hints = 0;
+      this.again(chosen);
+      this.setLink(isCustom ? '' : chosen.name);
+    }
+    if (isUnknown) this.rejectExercise(wanted);
   }
 
   /** Begins a level anew. */
