@@ -116,6 +116,14 @@ export const gateStyles = css`
   .board > .gates:first-child .gate {
     padding-block: 0;
   }
+  /* Below all eight gates, a phone must still show the first control together with the action. */
+  .board:has(> .gates:first-child .gate:nth-child(8)) {
+    gap: var(--space-1);
+    & > .card.stage {
+      gap: 0;
+      padding-block: 3px;
+    }
+  }
   @container (width < 600px) {
     /* An exercise's few controls come first. */
     .run.on-site:not(.full) .gate:has(input, button) {
