@@ -5,8 +5,8 @@
 import { createHash } from 'node:crypto';
 import type { Rolldown } from 'vite';
 import type { Form, LabFile } from '../src/core/form.ts';
-import type { LabName } from '../src/site/structure.ts';
-import { elementsOf, locatedManifests } from './manifests.ts';
+import type { EmbeddableLab } from '../src/site/structure.ts';
+import { elementsOf, embeddableManifests } from './manifests.ts';
 
 type Chunk = Rolldown.OutputChunk;
 
@@ -32,7 +32,7 @@ const SHIPS_WITH = Object.entries({
   'teach/gradebook': 'class',
   'teach/authoring': 'class',
   'labs/patterns': 'pattern-exercises',
-  ...Object.fromEntries(locatedManifests().map(({ folder, id }) => [folder, id])),
+  ...Object.fromEntries(embeddableManifests().map(({ folder, id }) => [folder, id])),
 });
 
 export class Chunks {
@@ -60,7 +60,7 @@ export class Chunks {
   }
 
   /** Every chunk that these files and labs can come to need. */
-  neededBy(files: string[], included: LabName[]): string[] {
+  neededBy(files: string[], included: EmbeddableLab[]): string[] {
     const roots = [...files, ...included.flatMap(elementsOf)];
     if (included.includes('pattern-exercises'))
       roots.push('labs/patterns/patterns-element.ts', 'labs/patterns/handler-listing/handler-listing.ts');

@@ -4,8 +4,8 @@ import ts from 'typescript';
 import { pageFile } from '../src/core/manifest.ts';
 import { storageKeys } from '../src/core/storage.ts';
 import { namesIn } from '../src/site/lab-names.ts';
-import type { LabName } from '../src/site/structure.ts';
-import { locatedManifests } from './manifests.ts';
+import type { EmbeddableLab } from '../src/site/structure.ts';
+import { embeddableManifests, locatedManifests } from './manifests.ts';
 import { readTemplate } from './package.ts';
 
 export const REGENERATE = 'PIN=1 cargo xtask test --page reference.spec';
@@ -43,9 +43,9 @@ function summary(node: ts.Node): string {
 }
 
 function labRows(): Row[] {
-  return locatedManifests().map(({ id, kind, isInSingleFile }) => [
+  return embeddableManifests().map(({ id, kind, isInSingleFile }) => [
     code(id),
-    namesIn('en')[id as LabName],
+    namesIn('en')[id as EmbeddableLab],
     kind === 'exercises' ? 'exercise set' : kind,
     code(pageFile(id)),
     isInSingleFile ? 'inline' : code(`labs/${id}.js`),

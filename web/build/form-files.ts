@@ -2,7 +2,7 @@
 import type { Form, LabFile } from '../src/core/form.ts';
 import { inFile } from '../src/entries/pages/addresses.ts';
 import { type LabName, names } from '../src/site/registry.ts';
-import { overviews } from '../src/site/structure.ts';
+import { embeddable, overviews } from '../src/site/structure.ts';
 import { languages } from '../src/ui/text/language.ts';
 import { registerArchived } from './archive.ts';
 import { type Chunks, digest } from './chunks.ts';
@@ -73,7 +73,7 @@ export async function formFiles(root: string, chunks: Chunks): Promise<Record<st
     return { path, integrity: digest(written[path], 'sha384'), chunks: contents };
   };
   const files: Form['files'] = {};
-  for (const lab of names.filter((name) => !inForms.includes(name))) {
+  for (const lab of embeddable.filter((name) => !inForms.some((inline) => inline === name))) {
     const missing = chunks.neededBy([], [lab]).filter((chunk) => !inModule.includes(chunk) || !inFrame.includes(chunk));
     files[lab] = [labFile(lab, missing)];
   }
@@ -82,17 +82,17 @@ export async function formFiles(root: string, chunks: Chunks): Promise<Record<st
     'base',
     inModule.filter((chunk) => !inWalls.includes(chunk)),
   );
-  const others = names.filter((lab) => lab !== 'walls');
+  const others = embeddable.filter((lab) => lab !== 'walls');
   const wallsFiles = Object.fromEntries(others.map((lab) => [lab, [base, ...(files[lab] ?? [])]]));
 
-  const main = { file: 'dlq-lab.js', labs: names, files };
+  const main = { file: 'dlq-lab.js', labs: embeddable, files };
   written['dlq-lab.js'] = moduleFile(chunks, inModule, main);
   written['dlq-lab-loader.js'] = loaderFile(web);
   written['dlq-lab-walls.js'] = moduleFile(chunks, inWalls, { file: 'dlq-lab-walls.js', labs: ['walls', ...others], files: wallsFiles });
   written['package/dlq-lab.js'] = moduleFile(chunks, inModule, main, true);
   for (const { path } of Object.values(files).flat()) written[`package/${path}`] = written[path] as string;
 
-  written['embed.html'] = frameFile(web, chunks, inFrame, { labs: names, files });
+  written['embed.html'] = frameFile(web, chunks, inFrame, { labs: embeddable, files });
   for (const [file, labs] of Object.entries({
     'dlq-lab.html': inForms,
     'dlq-lab-course.html': names,

@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
 import { drills, version1Drills } from '../src/core/types/incident.ts';
-import { type LabName, order } from '../src/site/structure.ts';
+import { type EmbeddableLab, embeddable } from '../src/site/structure.ts';
 import { folderOf, locatedManifests, manifests, source } from './manifests.ts';
 
 /** The words of a lab's page. */
@@ -25,7 +25,7 @@ interface Folder {
 const json = (file: string): unknown => JSON.parse(readFileSync(`${source}/${file}`, 'utf8'));
 
 /** From `page.LANGUAGE.json`. */
-export function pageOf(lab: LabName, language: string): Page {
+export function pageOf(lab: EmbeddableLab, language: string): Page {
   const [own, english] = [language, 'en'].map((it) => `${folderOf(lab)}/page.${it}.json`) as [string, string];
   if (!existsSync(`${source}/${english}`)) throw new Error(`web/src/${english} is missing: it has the lab's name, title and description`);
   return { ...(json(english) as Page), ...(existsSync(`${source}/${own}`) ? (json(own) as Page) : {}) };
@@ -33,7 +33,7 @@ export function pageOf(lab: LabName, language: string): Page {
 
 const files = (): string[] => readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((file) => /[\\/]page\.\w+\.json$/.test(file));
 
-export function exerciseNames(set: LabName): string[] {
+export function exerciseNames(set: EmbeddableLab): string[] {
   if (set === 'incident') return [...version1Drills];
   if (set === 'incident-v2') return [...drills];
   const folder = locatedManifests().find(({ id }) => id === set)?.exerciseFolder;
@@ -41,13 +41,13 @@ export function exerciseNames(set: LabName): string[] {
   return names.flatMap((file) => /^\d+-(.+)\.json$/.exec(file)?.[1] ?? []);
 }
 
-const levelsOf = (lab: LabName): Pick<Folder, 'levels'> => (manifests[lab].kind === 'exercises' ? { levels: exerciseNames(lab).length } : {});
+const levelsOf = (lab: EmbeddableLab): Pick<Folder, 'levels'> => (manifests[lab].kind === 'exercises' ? { levels: exerciseNames(lab).length } : {});
 
-function read(): Record<LabName, Folder> {
+function read(): Record<EmbeddableLab, Folder> {
   const found = files();
   const languages = new Set(['en', ...found.flatMap((file) => /page\.(\w+)\.json$/.exec(file)?.[1] ?? [])]);
-  const namesOf = (lab: LabName) => Object.fromEntries([...languages].map((language) => [language, pageOf(lab, language).name]));
-  return Object.fromEntries(order.map((lab): [LabName, Folder] => [lab, { names: namesOf(lab), ...levelsOf(lab) }])) as Record<LabName, Folder>;
+  const namesOf = (lab: EmbeddableLab) => Object.fromEntries([...languages].map((language) => [language, pageOf(lab, language).name]));
+  return Object.fromEntries(embeddable.map((lab): [EmbeddableLab, Folder] => [lab, { names: namesOf(lab), ...levelsOf(lab) }])) as Record<EmbeddableLab, Folder>;
 }
 
 export const folders = read();

@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
 import type { Manifest } from '../src/core/manifest.ts';
-import { type LabName, order } from '../src/site/structure.ts';
+import { type EmbeddableLab, embeddable, order } from '../src/site/structure.ts';
 import { root } from './root.ts';
 
 export const source = `${root}/web/src`;
@@ -23,33 +23,36 @@ function check({ kind, folder, element, wasm, verifier, headlessVerifier, exerci
   }
 }
 
-function read(): Record<LabName, Located> {
+function read(): Record<EmbeddableLab, Located> {
   const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).map((file) => file.replaceAll('\\', '/'));
   const found = files
     .filter((file) => file.endsWith('/manifest.json'))
     .map((file): Located => ({ ...JSON.parse(readFileSync(`${source}/${file}`, 'utf8')), folder: file.replace('/manifest.json', '') }));
   for (const manifest of found) {
     check(manifest);
-    if (!order.some((id) => id === manifest.id)) throw new Error(`Add '${manifest.id}' to web/src/site/structure.ts`);
+    if (!embeddable.some((id) => id === manifest.id)) throw new Error(`Add '${manifest.id}' to web/src/site/structure.ts`);
   }
-  const only = (id: LabName) => {
+  const only = (id: EmbeddableLab) => {
     const [manifest, other] = found.filter((it) => it.id === id);
     if (!manifest || other) throw new Error(`Exactly one manifest.json in web/src must have the ID '${id}'`);
     return [id, manifest];
   };
-  return Object.fromEntries(order.map(only));
+  return Object.fromEntries(embeddable.map(only));
 }
 
 const located = read();
 
-/** In the course's order. */
-export const locatedManifests = (): Located[] => Object.values(located);
+/** Of the labs that have a page on the site, in the course's order. */
+export const locatedManifests = (): Located[] => order.map((id) => located[id]);
 
-export const folderOf = (id: LabName): string => located[id].folder;
+/** Of everything that the element's `lab` can name. */
+export const embeddableManifests = (): Located[] => Object.values(located);
+
+export const folderOf = (id: EmbeddableLab): string => located[id].folder;
 
 /** The paths in `web/src` of a lab's element and of those that it embeds. */
 export function elementsOf(id: string): string[] {
-  const { folder, element, embeds = [] } = located[id as LabName];
+  const { folder, element, embeds = [] } = located[id as EmbeddableLab];
   return [...embeds.flatMap(elementsOf), `${folder}/${element}`];
 }
 
@@ -58,8 +61,8 @@ export const inForms = order.filter((id) => located[id].isInSingleFile);
 
 /** What the page needs of each manifest. */
 export const manifests = Object.fromEntries(
-  locatedManifests().map(({ id, kind, storageKey, scorm }) => [id, { kind, storageKey, scorm }]),
-) as Record<LabName, Pick<Manifest, 'kind' | 'storageKey' | 'scorm'>>;
+  embeddableManifests().map(({ id, kind, storageKey, scorm }) => [id, { kind, storageKey, scorm }]),
+) as Record<EmbeddableLab, Pick<Manifest, 'kind' | 'storageKey' | 'scorm'>>;
 
 const inFolder = (folder: string, file: string | undefined): string[] => (file ? [`${folder}/${file}`] : []);
 
@@ -71,7 +74,7 @@ const REGISTRIES: Record<string, (manifest: Located) => string[]> = {
 };
 
 function registry(filesOf: (manifest: Located) => string[]): string {
-  const entries = locatedManifests().flatMap((manifest) => {
+  const entries = embeddableManifests().flatMap((manifest) => {
     const imports = filesOf(manifest).map((file) => `import('/src/${file}')`);
     return imports.length === 0 ? [] : `'${manifest.id}': () => ${imports.length > 1 ? `Promise.all([${imports}])` : imports}`;
   });

@@ -7,7 +7,7 @@ import { words as casesEn } from '../src/labs/lifecycle/cases/words.en.ts';
 import { words as casesTh } from '../src/labs/lifecycle/cases/words.th.ts';
 import { words as labEn } from '../src/labs/lifecycle/words.en.ts';
 import { words as labTh } from '../src/labs/lifecycle/words.th.ts';
-import { type LabName, order } from '../src/site/structure.ts';
+import { type EmbeddableLab, type LabName, order } from '../src/site/structure.ts';
 import { navigationTexts } from '../src/site/text/navigation.ts';
 import { type Language, languages } from '../src/ui/text/language.ts';
 import { exerciseNames, pageOf } from './labs.ts';
@@ -26,7 +26,7 @@ interface LabOutline {
   topics?: Part[];
 }
 
-type Outline = Record<Language, Partial<Record<LabName, LabOutline>>>;
+type Outline = Record<Language, Partial<Record<EmbeddableLab, LabOutline>>>;
 
 function stories(lab: LabName, language: Language): Record<string, { title: string }> {
   if (lab === 'incident' || lab === 'incident-v2')

@@ -9,7 +9,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import ts from 'typescript';
 import { languages } from '../src/ui/text/language.ts';
-import { locatedManifests } from './manifests.ts';
+import { embeddableManifests } from './manifests.ts';
 import { writeDocs } from './package-docs.ts';
 
 /** Completes `folder`, into which the scripts were built. */
@@ -28,7 +28,7 @@ export function readTemplate(root: string, file: string): string {
 
 /** Writes the package's type declarations and the element's manifest into `folder`. */
 export function writeDeclarations(root: string, folder: string): void {
-  const labs = locatedManifests().map(({ id }) => `'${id}'`);
+  const labs = embeddableManifests().map(({ id }) => `'${id}'`);
   for (const file of ['dlq-lab.d.ts', 'react.d.ts', 'vue.d.ts', 'custom-elements.json']) {
     const template = readTemplate(root, file);
     writeFileSync(`${folder}/${file}`, template.replaceAll("'{{labs}}'", labs.join(' | ')));

@@ -17,6 +17,8 @@ const OPENS: Record<string, string> = {
   'Six dead letters': 'A ฿100 order for a video review waits in a queue',
   'An AI agent’s tool call': 'Run the agent',
   'Free play': 'The message is waiting in the main queue',
+  'An expired order gets through': 'Charges for expired orders',
+  'The next engineer': 'Another order is on',
   'The wrong fix': 'marked the cause as fixed',
   'Time to live': 'Does a redrive buy time?',
   'Edited after the redrive': 'a migration script edits its body',

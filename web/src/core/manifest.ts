@@ -36,4 +36,4 @@ export const hasLab = (id: LabId): boolean => form?.labs.includes(id) ?? true;
 export const pageLab = (id: LabId): LabId => (id === 'incident-v2' ? 'incident' : id);
 
 /** The file name of a lab's page on the site. */
-export const pageFile = (id: LabId): string => `${id === 'lifecycle' ? 'index' : pageLab(id)}.html`;
+export const pageFile = (id: LabId): string => `${id === 'lifecycle' ? 'index' : id === 'lesson' ? 'course' : pageLab(id)}.html`;

@@ -30,4 +30,9 @@ export const courseLabs: LabName[] = Object.values(chapters).flat();
 /** All labs; the main lab is first. */
 export const order: LabName[] = [...courseLabs, ...tools, 'class'];
 
+/** The lesson's scenes can be embedded like a lab. On the site, they are only a part of the lesson's page. */
+export type EmbeddableLab = LabName | 'lesson';
+
+export const embeddable: EmbeddableLab[] = [...order, 'lesson'];
+
 export const isOverview = (name: string): name is Overview => overviews.some((it) => it === name);

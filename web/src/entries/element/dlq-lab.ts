@@ -10,11 +10,11 @@ import { track } from '../../core/pending-work.ts';
 import { loadLabFiles, MissingLabFile } from '../../core/lab-files.ts';
 import { type Fault, type LabElement, type NextPage, tell } from '../../ui/lab.ts';
 import { namesIn } from '../../site/lab-names.ts';
-import { type Addresses, type LabName, manifests, names } from '../../site/registry.ts';
+import { type Addresses, manifests, names } from '../../site/registry.ts';
 import { choices, type Theme } from '../../ui/shell/choices.ts';
 import { ignoreDoublePresses } from '../../ui/shell/double-press.ts';
 import { scrollToOpenedFold } from '../../ui/shell/fold-scroll.ts';
-import { order, type PageName } from '../../site/structure.ts';
+import { type EmbeddableLab, embeddable, type PageName } from '../../site/structure.ts';
 import type { StopLayout } from '../../ui/shell/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { type Language, languageFor, texts } from '../../ui/text/language.ts';
@@ -198,8 +198,8 @@ export class DlqLab extends LitElement {
     return { text: texts[language], language, labName, compact, python, story, selfStudy, isInText, way: this.#way };
   }
 
-  get #known(): LabName | undefined {
-    return this.exercise ? 'levels' : (form?.needsFullBuild ? order : names).find((name) => name === this.lab);
+  get #known(): EmbeddableLab | undefined {
+    return this.exercise ? 'levels' : (form?.needsFullBuild ? embeddable : names).find((name) => name === this.lab);
   }
 
   async #load(): Promise<void> {

@@ -7,14 +7,10 @@ import { setPanel } from '../forward-bar.ts';
 import { exerciseStatus, unverifiedCompletion } from '../status.ts';
 import { stopWindow } from '../stop-window.ts';
 import { SceneLayout } from './scene-layout.ts';
-import { ExpiryScene } from './scenes/expiry-scene.ts';
-import { NoteScene } from './scenes/note-scene.ts';
+import { SCENES } from './scenes/index.ts';
 import type { LessonScene } from './scenes/scene.ts';
 import { storyOf, storyTitle } from './story.ts';
 import { lessonTexts } from './texts.ts';
-
-/** By the exercise whose mark each earns, which is also its anchor. */
-const SCENES: Record<string, new () => LessonScene> = { 'last-tick': ExpiryScene, 'hold-note': NoteScene };
 
 interface Step {
   section: HTMLElement;

@@ -1,4 +1,4 @@
-// The lesson's scene titles and button label in every language.
+// The lesson's scene titles and labels in every language.
 import { byLanguage } from '../../ui/text/language.ts';
 import type words from './words.en.json';
 

@@ -26,6 +26,7 @@ const HEIGHTS: Record<LabId, { compact: number; full: number }> = {
   settings: { compact: 750, full: 2250 },
   crontab: { compact: 700, full: 3050 },
   class: { compact: 750, full: 1600 },
+  lesson: { compact: 650, full: 700 },
   'incident-v2': { compact: 650, full: 600 },
 };
 

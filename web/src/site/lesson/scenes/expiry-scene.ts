@@ -69,6 +69,11 @@ export class ExpiryScene extends LessonScene {
     this.#decision.player.show(this.#durations(run));
   }
 
+  restart(): void {
+    this.#decision.restart(expiredOrder);
+    this.focusPanel('[data-cause]');
+  }
+
   #durations(run: Run): number[] {
     return decisionPace(sequenceDurations(this.#sequence(run).rows));
   }

@@ -94,7 +94,7 @@ export class Handover {
   readonly #compare = (): void => {
     this.#isComparing = true;
     this.#host.requestUpdate();
-    void this.#host.updateComplete.then(() => this.#host.layout?.focusPanel('.note-items input'));
+    this.#host.focusPanel('.note-items input');
   };
 
   #verdict(review: NoteReview): Announcement {

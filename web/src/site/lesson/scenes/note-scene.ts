@@ -11,6 +11,7 @@ import { numberedName } from '../../../ui/picture/gate-number.ts';
 import { sequenceDurations } from '../../../ui/picture/sequence/model.ts';
 import { firstGate, GATE_OPTIONS, type GateOption, NOTE_REASONS, type NoteReason } from './decisions.ts';
 import { Handover } from './handover.ts';
+import { noteDockStyles } from './note-items.ts';
 import { draftSequence, factsSequence } from './note-sequence.ts';
 import { LessonScene } from './scene.ts';
 import { scenesTexts } from './words.en.ts';
@@ -28,6 +29,8 @@ const submissionOf = (asked: NoteReason[]): { steps: string; said: string } => (
 
 @customElement('dlq-note-scene')
 export class NoteScene extends LessonScene {
+  static override styles = [LessonScene.styles, noteDockStyles];
+
   @state() private reason: GateOption | undefined;
   @state() private isWriting = false;
 
@@ -54,6 +57,11 @@ export class NoteScene extends LessonScene {
     if (this.isWriting) this.#handover.open(asked, saved.isChecked);
   }
 
+  restart(): void {
+    this.#decision.restart(firstGate);
+    this.focusPanel('.due');
+  }
+
   #save(asked: NoteReason[] = [], isHandedOver = false): void {
     this.save({ steps: this.isWriting ? HOLD : '', reason: this.reason ?? '', design: asked.join('~'), isChecked: isHandedOver });
   }
@@ -73,7 +81,7 @@ export class NoteScene extends LessonScene {
     this.isWriting = true;
     this.#handover.open([], false);
     this.#save();
-    void this.updateComplete.then(() => this.layout?.focusPanel('.due'));
+    this.focusPanel('.due');
   };
 
   #decisionWords(): DecisionWords<Checked> {

@@ -1,6 +1,6 @@
 // The base class of a scene of the lesson: it loads the core, restores this tab's attempt, and earns the mark of its exercise.
-import { type CSSResultGroup, html, nothing, type TemplateResult } from 'lit';
-import { state } from 'lit/decorators.js';
+import { type CSSResultGroup, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { property, state } from 'lit/decorators.js';
 import type { Submission } from '../../../core/level-files.ts';
 import { type Level, LevelsEngine, levels } from '../../../exercises/dlq/levels-client.ts';
 import { storageKey } from '../../../exercises/dlq/manifest.json';
@@ -16,6 +16,7 @@ import type { Sequence } from '../../../ui/picture/sequence/model.ts';
 import { sequenceStyles } from '../../../ui/picture/sequence/styles.ts';
 import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import { dock } from '../../../ui/shell/dock.ts';
+import { labHeading } from '../../../ui/shell/heading.ts';
 import { LabShell } from '../../../ui/shell/lab-shell.ts';
 import { shellStyles } from '../../../ui/shell/shell-styles.ts';
 import { levelsTexts } from '../../../ui/text/levels.ts';
@@ -23,8 +24,9 @@ import { levelsTexts } from '../../../ui/text/levels.ts';
 export abstract class LessonScene extends LabShell {
   static override styles: CSSResultGroup = [shellStyles, decisionStyles, headlineStyles, sequenceStyles, handInStyles];
 
-  /** The lesson has no host page or course platform that keeps codes. */
-  readonly solved = '';
+  /** Completion codes that a host page has stored, one per line. */
+  @property({ attribute: false }) solved = '';
+  /** No SCORM package has a scene. */
   readonly learner = undefined;
 
   /** The exercise whose mark it earns. */
@@ -44,6 +46,9 @@ export abstract class LessonScene extends LabShell {
   /** Computes the first screen. `saved` is where this tab was. It may be invalid, or be the solution of a mark that was cleared since. */
   protected abstract begin(level: Level, saved: Required<SavedAttempt> | undefined): void;
 
+  /** Forgets the attempt, and shows the first screen. */
+  abstract restart(): void;
+
   /** The picture and the dock. */
   protected abstract scene(): unknown;
 
@@ -52,7 +57,19 @@ export abstract class LessonScene extends LabShell {
   }
 
   override focus(options?: FocusOptions): void {
-    this.renderRoot.querySelector('h1')?.focus(options);
+    this.renderRoot.querySelector<HTMLElement>(this.layout ? 'h1' : '[data-forward], [data-cause], .due')?.focus(options);
+  }
+
+  /** After the next update, focuses a part of the site's panel, or of the scene itself in a host page. */
+  focusPanel(selector: string): void {
+    void this.updateComplete.then(() => {
+      if (this.layout) this.layout.focusPanel(selector);
+      else this.renderRoot.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
+    });
+  }
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('solved')) void this.#set.takeHostCodes();
   }
 
   protected async boot(): Promise<void> {
@@ -88,18 +105,19 @@ export abstract class LessonScene extends LabShell {
       <div class="card sequence-card">${headline(figure, this.text, player)} ${sequenceDiagram(sequence, this.text, true, player)}</div>`;
   }
 
-  /** The hand-in screen has only the stored codes. */
-  #unsavedCode(): unknown {
+  /** The site's hand-in screen has the stored codes, so there a scene shows only one that was not stored. */
+  #handInForm(): unknown {
     const { progress, codes } = this.#set;
-    if (!this.isSolved || !isUnsaved(progress)) return nothing;
+    if (!this.isSolved || !(isUnsaved(progress) || this.#handIn.isInDock)) return nothing;
     const words = levelsTexts[this.language];
     const view = { code: progress?.solved.get(this.exercise), note: words.codeLead, codes, isOnPlatform: false, language: this.language };
-    return html`<div>${storageWarning(progress, { selfStudy: false }, words)}${this.#handIn.render(view, words)}</div>`;
+    return html`<div>${storageWarning(progress, { selfStudy: this.selfStudy }, words)}${this.#handIn.render(view, words)}</div>`;
   }
 
   protected content(): TemplateResult {
+    if (!this.layout) return html`${this.compact ? nothing : labHeading(this.labName, '')} ${this.scene()} ${this.#handInForm()}`;
     return html`<h1 class="unseen" tabindex="-1">${this.labName}</h1>
-      ${this.#unsavedCode()} ${this.scene()}`;
+      ${this.#handInForm()} ${this.scene()}`;
   }
 
   /** The rest of the lesson can be read without the core. */

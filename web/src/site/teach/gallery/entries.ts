@@ -4,14 +4,16 @@ import { RESUME } from '../../../labs/lifecycle/cases/progress.ts';
 import type { Embed } from '../../../ui/embed/snippet.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { assigned } from '../../assigned.ts';
+import lessonEn from '../../lesson/words.en.json' with { type: 'json' };
+import lessonTh from '../../lesson/words.th.json' with { type: 'json' };
 import { furtherTopics, type Place, path } from '../../path.ts';
-import { type ChapterId, type LabName, order } from '../../structure.ts';
+import { type ChapterId, type EmbeddableLab, type LabName, order } from '../../structure.ts';
 import { navigationTexts } from '../../text/navigation.ts';
 
 export interface Entry {
   /** `LAB:NAME`, where the name is empty for a whole lab. */
   id: string;
-  embed: Omit<Embed, 'language' | 'title'> & { lab: LabName };
+  embed: Omit<Embed, 'language' | 'title'> & { lab: EmbeddableLab };
   title(language: Language): string;
   /** Only a stop of the path has an estimate. */
   minutes?: number | undefined;
@@ -38,6 +40,12 @@ const part = (lab: LabName, name: string): Entry => ({
   title: (language) => partsOf(lab, language).find((it) => it.name === name)?.title ?? name,
 });
 
+const scene = (level: keyof typeof lessonEn.scenes): Entry => ({
+  id: `lesson:${level}`,
+  embed: { lab: 'lesson', isCompact: true, level },
+  title: (language) => ({ en: lessonEn, th: lessonTh })[language].scenes[level],
+});
+
 const wholeLab = (lab: LabName): Entry => ({
   id: `${lab}:`,
   embed: { lab, isCompact: false },
@@ -59,7 +67,7 @@ const chapter = (id: ChapterId, ...more: Entry[]): Group => ({
   entries: [...[...path[id], ...furtherTopics[id].filter(({ page }) => page !== 'learn')].flatMap(placeEntries), ...more],
 });
 
-/** The source chapters have sections that the path has no stop for. Chapter 1's drills and lesson belong to no section. */
+/** The source chapters have sections that the path has no stop for. Chapter 1's drills belong to no section. */
 export const chapterGroups: Group[] = [
   {
     id: 'dlq',
@@ -67,6 +75,8 @@ export const chapterGroups: Group[] = [
       ...path.dlq.filter(({ page }) => page === 'lifecycle').flatMap(placeEntries),
       part('lifecycle', 'agent'),
       part('lifecycle', 'story-free'),
+      scene('last-tick'),
+      scene('hold-note'),
       ...assigned.rubric.map((name) => part('levels', name)),
       part('code', 'state-machine'),
     ],

@@ -56,6 +56,8 @@ export const words = {
       terms:
         'lifecycle, state diagram, READY, RETRY, QUARANTINED, HELD, REDRIVEN, SUCCEEDED, receive budget, counters, identity, operation ID, body hash',
     },
+    'lesson:last-tick': { line: 'A redrive does not make an order younger', terms: 'rubric, scene, TTL, age, expired, creation time' },
+    'lesson:hold-note': { line: 'A hold note says what is still unknown', terms: 'rubric, scene, handover, evidence, unknown effect' },
     'levels:schema-three': { line: 'Rubric: schema 3 is still unsupported', terms: 'exercise, schema mismatch, remediation, unfixed' },
     'levels:last-tick': { line: 'Rubric: the last moment for a redrive', terms: 'exercise, TTL, age, expired, tick' },
     'levels:changed-later': { line: 'Rubric: the final gates', terms: 'exercise, body hash, body changed, consume' },

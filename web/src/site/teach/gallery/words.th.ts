@@ -45,6 +45,8 @@ export const words: GalleryText = {
       line: 'สถานะและ gate ปรับได้ทุกค่า',
       terms: 'คำศัพท์และสถานะของวงจร, สำรวจแผนภาพ, ทดลอง, อัตลักษณ์ของธุรกิจกับตัวนับการส่ง, งบ, ประตู',
     },
+    'lesson:last-tick': { line: 'Redrive แล้วอายุของออเดอร์ไม่ได้ลดลง', terms: 'เกณฑ์ประเมิน, หมดอายุ, เวลาที่สร้าง' },
+    'lesson:hold-note': { line: 'บันทึกการ Hold ต้องบอกสิ่งที่ยังไม่รู้', terms: 'เกณฑ์ประเมิน, หลักฐาน, ผลข้างเคียง' },
     'levels:schema-three': { line: 'Rubric: ยังไม่รองรับ schema 3', terms: 'แบบฝึกหัด, เกณฑ์ประเมิน' },
     'levels:last-tick': { line: 'Rubric: จังหวะสุดท้ายที่ยัง redrive ได้', terms: 'แบบฝึกหัด, เกณฑ์ประเมิน, หมดอายุ' },
     'levels:changed-later': { line: 'Rubric: gate ด่านสุดท้าย', terms: 'แบบฝึกหัด, เกณฑ์ประเมิน, แก้ body' },
