@@ -33,8 +33,8 @@ export declare class DlqLab extends HTMLElement {
 
 export type Theme = 'auto' | 'light' | 'dark';
 
-/** The labs inside `dlq-lab.js`. */
-export type LabName = 'lifecycle' | 'levels' | 'check' | 'delivery' | 'crash-levels';
+/** Every lab that the element can show. */
+export type LabName = '{{labs}}';
 
 /** What is solved of a lab with levels. */
 export interface Progress {
@@ -45,8 +45,7 @@ export interface Progress {
 
 /** The element's own attributes, as templates of React and Vue have them. */
 export type LabAttributes = Partial<Pick<DlqLab, 'theme' | 'start' | 'level' | 'exercise' | 'solved' | 'addressed' | 'predict' | 'compact' | 'story' | 'bare'>> & {
-  /** Labs other than those of {@link LabName} are loaded on demand. */
-  lab?: '{{labs}}';
+  lab?: LabName;
   lang?: 'th' | 'en';
   subject?: 'agent';
   python?: string;
@@ -88,5 +87,8 @@ declare global {
   interface HTMLElementTagNameMap {
     'dlq-lab': DlqLab;
   }
-  interface HTMLElementEventMap extends LabEvents {}
+  // The events bubble and cross shadow trees, so any ancestor, the document and the window can listen.
+  interface ElementEventMap extends LabEvents {}
+  interface ShadowRootEventMap extends LabEvents {}
+  interface GlobalEventHandlersEventMap extends LabEvents {}
 }

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { marked } from 'marked';
 import { build } from 'vite';
 import ts from 'typescript';
+import { embeddable } from '../../../web/src/site/structure.ts';
 import { dist, expect, leadToSuccess, test } from '../elsewhere.ts';
 import { archive, expectPackageToRun, files as contents } from '../installed-package.ts';
 import { Lab } from '../lab.ts';
@@ -268,11 +269,16 @@ test('the npm command names the same version and commit as the native one', () =
 test('its types hold for who uses it, in JSX too, and stop who errs', () => {
   writeFileSync(
     `${project}/use.ts`,
-    `import type { Theme } from 'dlq-lab';
+    `import type { LabName, Theme } from 'dlq-lab';
     import { analyzeCron, analyzeDeadLetters, check, crashPoints, drill as openDrill, incident, Lifecycle, type Report } from 'dlq-lab/engine';
     const theme: Theme = 'dark';
     const lab = document.querySelector('dlq-lab')!;
     lab.addEventListener('dlq-lab-step', ({ detail }) => detail.link.length);
+    document.addEventListener('dlq-lab-code-passed', ({ detail }) => detail.task.length);
+    window.addEventListener('dlq-lab-progress', ({ detail }) => detail.solved.toFixed());
+    lab.closest('.chapter')?.addEventListener('dlq-lab-step', ({ detail }) => detail.link.length);
+    document.body.shadowRoot?.addEventListener('dlq-lab-link', ({ detail }) => detail.link.length);
+    const everyLab: Record<LabName, true> = ${JSON.stringify(Object.fromEntries(embeddable.map((id) => [id, true])))};
     lab.compact = true;
     const report: Report = await check('p3-1-12~r5');
     const { record } = (await Lifecycle.load()).view();
