@@ -34,6 +34,9 @@ export const embeddingStyles = css`
     border: 2px dashed var(--line-strong);
     border-radius: var(--radius-card);
   }
+  .embedding dlq-lab {
+    margin: 0;
+  }
 `;
 
 export const kinds = ['element', 'frame', 'link'] as const;

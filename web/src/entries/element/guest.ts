@@ -1,5 +1,5 @@
 // The element in somebody else's page: it has its own size, takes that page's colours, and leads its address if it may.
-import { LitElement, type ReactiveController } from 'lit';
+import { type CSSResult, LitElement, type ReactiveController } from 'lit';
 import type { DlqLab } from './dlq-lab.ts';
 import { site } from 'virtual:forms';
 import { pageFile } from '../../core/manifest.ts';
@@ -10,7 +10,7 @@ import { keepLinkedHeadingInView } from './linked-heading.ts';
 import { keepWidthInPrint } from './print-width.ts';
 import { ReservedHeight } from './reserved-height.ts';
 import { fitToSlide, isOnSlide } from './slide-fit.ts';
-import { guestStyles } from './styles.ts';
+import { guestStyles, marginStyles } from './styles.ts';
 
 /** The elements that lead the address of this page: in practice one. */
 const leading = new Set<DlqLab>();
@@ -41,8 +41,7 @@ class Guest implements ReactiveController {
     this.#takeSize();
     this.#resizes.observe(this.#lab);
     const root = this.#lab.renderRoot as ShadowRoot;
-    const { styleSheet } = guestStyles;
-    if (styleSheet && !root.adoptedStyleSheets.includes(styleSheet)) root.adoptedStyleSheets.push(styleSheet);
+    this.#useStyles(guestStyles, true);
     this.#connection = new AbortController();
     containKeys(root, this.#connection.signal);
     // A router scrolls to a heading right after it has inserted the page, before the first update.
@@ -59,6 +58,7 @@ class Guest implements ReactiveController {
   /** Some frameworks add the element's content after they have connected it. */
   hostUpdate(): void {
     if (!this.#lab.hasUpdated) this.#reservedHeight.hold(this.#lab.renderRoot as ShadowRoot);
+    this.#useStyles(marginStyles, !this.#lab.isOnSlide && !this.#lab.isPackaged);
   }
 
   /** The element updates after every connection, and has content only then. */
@@ -76,6 +76,13 @@ class Guest implements ReactiveController {
     this.#resizes.disconnect();
     leading.delete(this.#lab);
     removeEventListener('hashchange', this.#open);
+  }
+
+  #useStyles({ styleSheet }: CSSResult, isUsed: boolean): void {
+    const sheets = (this.#lab.renderRoot as ShadowRoot).adoptedStyleSheets;
+    if (!styleSheet || sheets.includes(styleSheet) === isUsed) return;
+    if (isUsed) sheets.push(styleSheet);
+    else sheets.splice(sheets.indexOf(styleSheet), 1);
   }
 
   #reportHeight(exact: number): void {

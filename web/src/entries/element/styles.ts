@@ -1,9 +1,14 @@
-// Isolates the element from the styles that it would inherit from a host page.
+// Fits the element into a host page's layout, and isolates it from the styles that it would inherit.
 import { css } from 'lit';
 
 export const guestStyles = css`
   :host {
     writing-mode: horizontal-tb;
+    box-sizing: border-box;
+    /* Unlike 100%, these leave room for the page's own margins. */
+    max-width: -moz-available;
+    max-width: -webkit-fill-available;
+    max-width: stretch;
     /* A host page's background may be any colour, whatever its color-scheme says, so the element paints its own. */
     background: var(--page);
     /* A margin in the same colour that takes no room from a narrow column. */
@@ -39,10 +44,14 @@ export const guestStyles = css`
     float: left;
     box-sizing: border-box;
     width: 100%;
+    /* A lab adapts to its width, so its content must not set a minimum. */
+    contain: inline-size;
   }
+  /* A parent that sizes the element by its content gets one that can be as wide as the window, or as narrow as it needs. */
   :host::after {
     content: '';
-    display: block;
+    display: grid;
+    grid-template-columns: minmax(0, 100vw);
     clear: both;
   }
   /* Fitted to a slide. As a scroll container, it also keeps the sticky bars from following the window. */
@@ -51,5 +60,12 @@ export const guestStyles = css`
     padding: 6px;
     overflow: hidden auto;
     transform-origin: top;
+  }
+`;
+
+/** Any rule of the page overrides this. The element's shadow covers a third of it. */
+export const marginStyles = css`
+  :host {
+    margin-block-end: 1.5rem;
   }
 `;
