@@ -149,7 +149,7 @@ ${table(['CSS property', 'Description'], styleRows(cssProperties))}
 ## Storage keys
 
 The element and the site use these keys, in \`localStorage\` unless noted. \`LEARNER\` is a SCORM learner's ID.
-Progress, drafts and the checklist are merged across tabs; within one field, the last write wins.
+Progress, drafts and the checklist are merged across tabs; within one field, the last write wins. Every open editor of a code draft shows its latest text.
 
 ${table(['Key', 'Contents'], storageRows(readFileSync(`${root}/web/src/core/storage.ts`, 'utf8')))}
 `;

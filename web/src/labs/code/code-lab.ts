@@ -126,7 +126,7 @@ export class CodeLabElement extends ToolShell {
 
   protected disconnect(): void {
     this.#client.close();
-    this.#workspace.editor.destroy();
+    this.#workspace.disconnect();
     if (!this.check?.outcome) this.check = undefined;
   }
 

@@ -17,6 +17,16 @@ export interface Draft {
 /** JavaScript drafts are stored under the task's name alone. */
 const fieldOf = (task: TaskName, language: CodeLanguage): string => (language === 'javascript' ? task : `${task}.${language}`);
 
+/** The browser's `storage` event reaches only other pages. */
+const writes = new EventTarget();
+
+/** Calls `listener` whenever a draft may have changed, in this page or in another tab. */
+export function watchDrafts(listener: () => void, signal: AbortSignal): void {
+  writes.addEventListener('write', listener, { signal });
+  // A page in the back/forward cache gets no `storage` event.
+  for (const type of ['storage', 'pageshow']) addEventListener(type, listener, { signal });
+}
+
 export class Drafts {
   readonly #key: string;
 
@@ -36,6 +46,10 @@ export class Drafts {
     if (language !== this.language) keepTexts(this.#key, { language: [language] });
   }
 
+  has(task: TaskName, language: CodeLanguage): boolean {
+    return keptTexts(this.#key).has(fieldOf(task, language));
+  }
+
   read(task: TaskName, language: CodeLanguage): Draft {
     const [source = starterOf(task, language), previous] = keptTexts(this.#key).getAll(fieldOf(task, language));
     return { source, previous };
@@ -43,5 +57,6 @@ export class Drafts {
 
   write(task: TaskName, language: CodeLanguage, { source, previous }: Draft): void {
     keepTexts(this.#key, { [fieldOf(task, language)]: previous === undefined ? [source] : [source, previous] });
+    writes.dispatchEvent(new Event('write'));
   }
 }

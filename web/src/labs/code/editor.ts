@@ -3,7 +3,7 @@ import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory, u
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { pythonLanguage } from '@codemirror/lang-python';
 import { bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from '@codemirror/language';
-import { EditorState, type Extension, StateEffect, StateField, type Transaction } from '@codemirror/state';
+import { EditorState, type Extension, StateEffect, StateField, Transaction } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, highlightSpecialChars, keymap, lineNumbers, type ViewUpdate } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import type { CodeLanguage } from '../../core/code-language.ts';
@@ -37,6 +37,16 @@ const markedLine = StateField.define<DecorationSet>({
 
 const replacement = (state: EditorState, insert: string): Transaction =>
   state.update({ changes: { from: 0, to: state.doc.length, insert }, annotations: isolateHistory.of('full'), scrollIntoView: true });
+
+/** One change from `before` to `after` that leaves their common start and end alone, and so a cursor there too. */
+function difference(before: string, after: string): { from: number; to: number; insert: string } {
+  const shorter = Math.min(before.length, after.length);
+  let start = 0;
+  while (start < shorter && before[start] === after[start]) start += 1;
+  let end = 0;
+  while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end += 1;
+  return { from: start, to: before.length - end, insert: after.slice(start, after.length - end) };
+}
 
 /** When typing replaces a selection, Chromium keeps its colour with an inline style, which violates the CSP. */
 const typeOverSelection = EditorView.domEventHandlers({
@@ -109,7 +119,7 @@ export class CodeEditor {
       keymap.of([{ key: 'Mod-Enter', run: submit }, ...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ tabindex: '0', ...attributes }),
       EditorView.updateListener.of((update) => {
-        if (!update.docChanged) return;
+        if (!update.docChanged || update.transactions.some((it) => it.annotation(Transaction.remote))) return;
         onChange(this.source);
         const paste = this.#pasteIn(update);
         if (paste) onPaste(paste);
@@ -165,8 +175,8 @@ export class CodeEditor {
       read: (view) => (this.source.includes(text) ? view.lineBlockAt(this.source.indexOf(text)).top : 0),
       write: (top, view) => {
         view.scrollDOM.scrollTop = top;
-        // The heights of lines are known only once they are drawn.
-        if (isEstimate) requestAnimationFrame(() => this.reveal(text, false));
+        // The heights of lines are known only once they are drawn, and CodeMirror then scrolls by the difference itself.
+        if (attempts > 1) requestAnimationFrame(() => this.reveal(text, attempts - 1));
       },
     });
   }
@@ -174,6 +184,11 @@ export class CodeEditor {
   /** Replaces the whole text as one step that can be undone. */
   replace(source: string): void {
     this.#view.dispatch(replacement(this.#view.state, source));
+  }
+
+  /** Shows what another editor has saved, without calling `onChange`. It can be undone here too. */
+  follow(source: string): void {
+    this.#view.dispatch({ changes: difference(this.source, source), annotations: Transaction.remote.of(true) });
   }
 
   undo(): void {

@@ -3,7 +3,7 @@
 import type { CodeLanguage } from '../../core/code-language.ts';
 import { readSource } from '../../core/source-file.ts';
 import type { CodeClient } from './code-client.ts';
-import { Drafts } from './drafts.ts';
+import { Drafts, watchDrafts } from './drafts.ts';
 import { CodeEditor, type Paste } from './editor.ts';
 import type { CodeLink } from './link.ts';
 import { isTask, starterOf, type TaskName } from './tasks.ts';
@@ -40,6 +40,7 @@ export class Workspace {
   editor!: CodeEditor;
 
   readonly #host: WorkspaceHost;
+  #connection = new AbortController();
 
   constructor(host: WorkspaceHost) {
     this.#host = host;
@@ -72,6 +73,13 @@ export class Workspace {
       },
     });
     this.#load();
+    this.#connection = new AbortController();
+    watchDrafts(() => this.#followDraft(), this.#connection.signal);
+  }
+
+  disconnect(): void {
+    this.#connection.abort();
+    this.editor.destroy();
   }
 
   /** Shared code has a language of its own, which ends with it. */
