@@ -18,8 +18,10 @@ export declare class DlqLab extends HTMLElement {
   compact: boolean;
   /** `agent`: the lifecycle lab speaks of an agent's tool call. */
   subject: 'agent' | (string & {});
-  /** The URL of a folder with the Python runtime, for the `code` lab. The package does not contain it. */
+  /** The URL of a folder with the Python runtime, for the `code` lab. The package does not contain it, so `auto` does not work in a bundle. */
   python: string;
+  /** The attribute `code-language`: what the `code` lab opens in, unless the learner has chosen a language. */
+  codeLanguage: 'javascript' | 'python' | (string & {});
   /** Resumes the main lab's cases, unless they were finished or left, or `start` names a state. */
   story: boolean;
   /** The attribute `self-study`: nothing mentions a hand-in, a completion code, a grade or a teacher. */
@@ -49,6 +51,7 @@ export type LabAttributes = Partial<Pick<DlqLab, 'theme' | 'start' | 'level' | '
   lang?: 'th' | 'en';
   subject?: 'agent';
   python?: string;
+  'code-language'?: 'javascript' | 'python';
   'self-study'?: boolean;
 };
 

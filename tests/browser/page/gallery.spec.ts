@@ -139,7 +139,7 @@ for (const { id, entries } of chapterGroups) {
     await pasted(page, `${host}/elements`);
     for (const [index, title] of titles.entries()) {
       await expectOpens(page.locator('dlq-lab').nth(index), title);
-      if (entries[index]?.embed.lab === 'code') expect(elements[index], title).toContain(`python="${files}/python/"`);
+      if (entries[index]?.embed.lab === 'code') expect(elements[index], title).toContain('python="auto"');
     }
     await page.goto(`${host}/frames`);
     for (const [index, title] of titles.entries()) {

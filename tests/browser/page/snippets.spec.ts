@@ -195,8 +195,8 @@ test('a title stays text in a snippet', () => {
 
 test('a coding task in Python names the runtime', () => {
   const html = snippet({ lab: 'code', level: 'inbox', start: '2.code.inbox.python' });
-  expect(html).toContain(` python="${FOLDER}python/"`);
-  expect(html).toContain('&amp;python=python/');
+  expect(html).toContain(' python="auto"');
+  expect(html).toContain('&amp;python=auto');
 });
 
 test('each snippet gives one lab after Moodle’s editor', async ({ page, elsewhere }) => {

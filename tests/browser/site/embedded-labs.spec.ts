@@ -164,7 +164,7 @@ for (const [index, name] of names.entries()) {
     const level = isDrill ? link.replace(/-\d+$/, '') : link;
     const state =
       isExerciseSet(name) || name === 'code' ? `level="${level}" lang="${language}"` : `lang="${language}"${link && ` start="${link}"`}`;
-    const python = name === 'code' ? ` python="${host}/python/"` : '';
+    const python = name === 'code' ? ' python="auto"' : '';
     expect(shared.element.split('\n', 3)).toEqual([
       script(`${host}/dlq-lab.js`),
       expect.stringMatching(/^<p><a /),

@@ -29,3 +29,6 @@ declare const FORM: Form | undefined;
 
 /** Undefined on the site. */
 export const form = typeof FORM === 'undefined' ? undefined : FORM;
+
+/** Whether this is the npm package's module, which a bundler can move. */
+export const isPackage = (): boolean => Object.values(form?.files ?? {}).some(([file]) => file?.load);

@@ -21,6 +21,8 @@ export interface LabElement extends LitElement {
   learner?: string | undefined;
   /** The folder of a copy of the Python runtime. */
   python?: string | undefined;
+  /** The programming language for a learner who has not chosen one. */
+  codeLanguage?: string;
   predicting: boolean;
   /** Only what the lab turns about: what can be looked up is left to the lab's own page. */
   compact: boolean;

@@ -1,4 +1,4 @@
-// The element <dlq-lab lab lang theme level exercise solved predict bare compact subject python start addressed story self-study>: sets language and theme, loads a lab, and shows errors.
+// The element <dlq-lab lab lang theme level exercise solved predict bare compact subject python code-language start addressed story self-study>: sets language and theme, loads a lab, and shows errors.
 import elements from 'virtual:elements';
 import { html, LitElement, nothing, type PropertyValues, render, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -73,8 +73,10 @@ export class DlqLab extends LitElement {
   @property({ type: Boolean }) predict = false;
   /** `agent`: the lifecycle lab speaks of an agent's tool call. */
   @property() subject = '';
-  /** The folder with a copy of the Python runtime, for the code lab. */
+  /** The folder with a copy of the Python runtime, for the code lab. `auto` is `python/` beside the script. */
   @property() python = '';
+  /** `python`: the code lab opens in Python, unless the learner has chosen a language. */
+  @property({ attribute: 'code-language' }) codeLanguage = '';
   /** A link to begin at, without the `#`; given again, it is opened again. */
   @property({ hasChanged: () => true }) start = '';
 
@@ -192,10 +194,10 @@ export class DlqLab extends LitElement {
 
   /** What the lab gets when it is placed, and again at each update. */
   get #settings(): Partial<LabElement> {
-    const { language, compact, python, story, selfStudy } = this;
+    const { language, compact, python, codeLanguage, story, selfStudy } = this;
     const isInText = !this.addresses && !this.isOnSlide && !this.isPackaged;
     const labName = this.#known ? namesIn(language)[this.#known] : '';
-    return { text: texts[language], language, labName, compact, python, story, selfStudy, isInText, way: this.#way };
+    return { text: texts[language], language, labName, compact, python, codeLanguage, story, selfStudy, isInText, way: this.#way };
   }
 
   get #known(): EmbeddableLab | undefined {

@@ -51,6 +51,7 @@ const lab = Object.assign(new DlqLab(), {
   selfStudy: told.has('self-study'),
   subject: told.get('subject') ?? '',
   python: told.get('python') ?? '',
+  codeLanguage: told.get('code-language') ?? '',
   start: location.hash.slice(1),
 });
 // The frame's policy allows its own host, which only the Python runtime needs.

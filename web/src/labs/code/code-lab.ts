@@ -68,6 +68,8 @@ export class CodeLabElement extends ToolShell {
   @property({ attribute: false }) level = '';
   /** The folder of a copy of the Python runtime, for a lab outside the site. */
   @property({ attribute: false }) python: string | undefined;
+  /** The author's choice of programming language, for a learner who has not made one. */
+  @property({ attribute: false }) codeLanguage = '';
 
   /** In a host page's text, the panels are folds below the editor instead of tabs. */
   @property({ attribute: false }) isInText = false;
@@ -88,6 +90,7 @@ export class CodeLabElement extends ToolShell {
 
   readonly #workspace = new Workspace({
     learner: () => this.learner,
+    defaultLanguage: () => (this.codeLanguage === 'python' ? 'python' : 'javascript'),
     recognize: (fileName, source) => this.#client.recognize(fileName, source),
     onOpen: (link) => this.#onOpen(link),
     onChange: () => this.#onEdit(),
@@ -137,9 +140,10 @@ export class CodeLabElement extends ToolShell {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('level') && this.level && !this.start.link) this.openLink(this.level);
-    const { task, drafts } = this.#workspace;
+    const { task, shared, preferredLanguage } = this.#workspace;
     if (!this.hasUpdated && !this.start.link && !this.level) this.setLink(task);
-    if (this.hasUpdated && changed.has('learner')) this.#workspace.open({ task, language: drafts.language });
+    const hasNewPreference = changed.has('learner') || (changed.has('codeLanguage') && shared === undefined);
+    if (this.hasUpdated && hasNewPreference) this.#workspace.open({ task, language: preferredLanguage });
     if (this.hasUpdated && changed.has('python')) this.#preloadPython();
     if (changed.has('learner')) this.#platformPasses = this.learner === undefined ? undefined : new PlatformPasses(this.learner);
     if (changed.has('learner') || changed.has('solved')) this.#platformPasses?.restore(this.solved);
@@ -168,7 +172,7 @@ export class CodeLabElement extends ToolShell {
     this.#preloadPython();
   }
 
-  /** Only the learner's own choice starts the download. Python from a link waits for Check. */
+  /** Only the learner's own choice starts the download. Python from a link or an author waits for Check. */
   #preloadPython(): void {
     const { language, drafts } = this.#workspace;
     if (language === 'python' && drafts.language === 'python') void this.#loader.load(this.python);
@@ -328,7 +332,8 @@ export class CodeLabElement extends ToolShell {
   }
 
   get #view(): View {
-    const hasPython = Boolean(pythonBaseUrl(this.python));
+    // Where the attribute leads nowhere, choosing Python tells the author what to do.
+    const hasPython = Boolean(this.python?.trim() || pythonBaseUrl());
     return {
       workspace: this.#workspace,
       passes: this.#passes,

@@ -1,5 +1,6 @@
 // The dock: the verdict or Python's loading state, the progress bar and the controls.
 import { css, html, nothing } from 'lit';
+import { isPackage } from '../../core/form.ts';
 import { fold, foldStyles } from '../../ui/fold.ts';
 import { isMotionReduced } from '../../ui/picture/player.ts';
 import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
@@ -86,8 +87,9 @@ export function verdictDock(view: DockView): unknown {
   const download = state === 'downloading' && python?.total ? python : undefined;
   // The size changes too often to be announced.
   const size = download && html`<span aria-hidden="true">${loader.size(megabytes(download.loaded), megabytes(download.total))}</span>`;
+  const isOnDisk = state === 'failed' && pythonFolder?.startsWith('file:');
   const status = state
-    ? html`${withCode(loader.states[state])} ${size}`
+    ? html`${withCode(isOnDisk ? loader.onDisk : loader.states[state])} ${size}`
     : html`${isStale ? words.verdict.stale : nothing} ${verdict.title ? html`<b>${verdict.title}:</b>` : nothing} ${verdict.detail}`;
   // Browsers animate a bar without a value, even with reduced motion.
   const unknown = isMotionReduced() ? 0 : nothing;
@@ -110,7 +112,8 @@ export function verdictDock(view: DockView): unknown {
     data-python=${python?.state ?? nothing}
   >${status}</p>${note}`;
   const due = isFailed && !isStale && !edit ? editing.due : undefined;
-  const authorAdvice = state === 'unavailable' ? loader.adding : state === 'failed' && pythonFolder && loader.hosting(pythonFolder);
+  const adding = isPackage() ? loader.inPackage : loader.adding;
+  const authorAdvice = state === 'unavailable' ? adding : state === 'failed' && !isOnDisk && pythonFolder && loader.hosting(pythonFolder);
   const forAuthor = authorAdvice ? fold(texts[language].chrome.forAuthor, html`<p class="note">${withCode(authorAdvice)}</p>`) : nothing;
   const inputs = !isMissing && (isRunning || state) ? bar : forAuthor;
   return dock(undefined, 0, { ...controls, forward, actions, due }, texts[language], { messages, inputs, styles: verdictStyles });

@@ -3,7 +3,7 @@
 // Format version 1 is a query string: `TASK=SOURCE` for JavaScript, `TASK.python=SOURCE`, and the chosen `language`. Until
 // the next edit, a second value holds the code that Reset, a file or shared code replaced.
 
-import type { CodeLanguage } from '../../core/code-language.ts';
+import { type CodeLanguage, codeLanguageIds } from '../../core/code-language.ts';
 import { storageKeys } from '../../core/storage.ts';
 import { hasFailedWrite, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
 import { starterOf, type TaskName } from './tasks.ts';
@@ -38,8 +38,10 @@ export class Drafts {
     return hasFailedWrite(this.#key);
   }
 
-  get language(): CodeLanguage {
-    return keptTexts(this.#key).get('language') === 'python' ? 'python' : 'javascript';
+  /** Undefined until the learner has chosen one. */
+  get language(): CodeLanguage | undefined {
+    const stored = keptTexts(this.#key).get('language');
+    return codeLanguageIds.find((id) => id === stored);
   }
 
   rememberLanguage(language: CodeLanguage): void {

@@ -170,7 +170,7 @@ export class CodeEditor {
   }
 
   /** Scrolls the editor, and never the page, to the first occurrence of a text. */
-  reveal(text: string, isEstimate = true): void {
+  reveal(text: string, attempts = 3): void {
     this.#view.requestMeasure({
       read: (view) => (this.source.includes(text) ? view.lineBlockAt(this.source.indexOf(text)).top : 0),
       write: (top, view) => {

@@ -14,6 +14,8 @@ export type Notice =
 
 interface WorkspaceHost {
   learner(): string | undefined;
+  /** For a learner who has not chosen a language. */
+  defaultLanguage(): CodeLanguage;
   recognize: CodeClient['recognize'];
   /** Another document is in the editor. */
   onOpen(link: string): void;
@@ -50,13 +52,17 @@ export class Workspace {
     return new Drafts(this.#host.learner());
   }
 
+  get preferredLanguage(): CodeLanguage {
+    return this.drafts.language ?? this.#host.defaultLanguage();
+  }
+
   get starter(): string {
     return starterOf(this.task, this.language);
   }
 
   /** Creates the editor. Runs again when the lab is moved. */
   connect(root: ShadowRoot): void {
-    if (!this.editor) this.language = this.drafts.language;
+    if (!this.editor) this.language = this.preferredLanguage;
     this.editor = new CodeEditor({
       root,
       attributes: { 'aria-labelledby': 'editor-label', 'aria-describedby': 'editor-help' },
@@ -85,7 +91,7 @@ export class Workspace {
   /** Shared code has a language of its own, which ends with it. */
   open({ task, language, source }: CodeLink, link: string = task): void {
     this.task = task;
-    this.language = language ?? (this.shared === undefined ? this.language : this.drafts.language);
+    this.language = language ?? (this.shared === undefined ? this.language : this.preferredLanguage);
     this.shared = source;
     this.notice = undefined;
     this.#load();
@@ -168,7 +174,18 @@ export class Workspace {
   #save(source: string, previous?: string): void {
     this.drafts.write(this.task, this.language, { source, previous });
     // A link can set the language. Work in it must be there after a reload.
-    this.drafts.rememberLanguage(this.language);
+    if (this.language !== this.preferredLanguage) this.drafts.rememberLanguage(this.language);
+  }
+
+  /** Every editor of a draft shows its latest text, so that none saves an older one over it. */
+  #followDraft(): void {
+    const { task, language, drafts, editor } = this;
+    const { source } = drafts.read(task, language);
+    if (this.shared !== undefined || source === editor.source) return;
+    // Undo must not bring back a draft that was erased for the next student, so that one is loaded without a history.
+    if (drafts.has(task, language)) editor.follow(source);
+    else this.#load();
+    this.#host.onChange();
   }
 
   #load(): void {

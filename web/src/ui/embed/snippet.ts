@@ -1,4 +1,5 @@
 // The HTML that embeds a lab, as Share and Teach write it.
+import type { CodeLanguage } from '../../core/code-language.ts';
 import type { LabId } from '../../core/manifest.ts';
 import { fragment } from '../address.ts';
 import { withoutJoiners } from '../text/joiners.ts';
@@ -23,6 +24,7 @@ export interface Embed {
   selfStudy?: boolean;
   /** Whether the editor offers Python. It always does for a `start` in Python. */
   python?: boolean;
+  codeLanguage?: CodeLanguage | undefined;
 }
 
 /** Most hosts do not resize a frame, so it has room for the result of an action. */
@@ -40,14 +42,15 @@ const attributes = (values: Record<string, string | boolean | undefined>): strin
 const needsPython = ({ python, start = '' }: Omit<Embed, 'title'>): boolean => python || /^2\.code\.[\w-]+\.python/.test(start);
 
 export function frameAddress(embed: Omit<Embed, 'title'>, folder: string): string {
-  const { lab, level, language, isCompact, subject, story, selfStudy, start = '' } = embed;
+  const { lab, level, language, isCompact, subject, story, selfStudy, codeLanguage, start = '' } = embed;
   const query = [
     `lab=${lab}`,
     level && `level=${level}`,
     subject && `subject=${subject}`,
     story && 'story',
     `lang=${language}`,
-    needsPython(embed) && 'python=python/',
+    needsPython(embed) && 'python=auto',
+    codeLanguage && `code-language=${codeLanguage}`,
     isCompact && 'compact',
     selfStudy && 'self-study',
   ];
@@ -73,21 +76,21 @@ export const loaderSnippet = (folder: string): string =>
  * unknown element around a link, which gives two labs.
  */
 export function embedSnippet(format: EmbedFormat, embed: Embed, folder: string): string {
-  const { lab, title, level, start, subject, story, selfStudy, language, isCompact } = embed;
+  const { lab, title, level, start, subject, story, selfStudy, language, codeLanguage, isCompact } = embed;
   const address = frameAddress(embed, folder);
   const height = typicalHeight(lab, isCompact);
   if (format === 'frame') {
     const size = `width="100%" height="${Math.max(height, MIN_FRAME_HEIGHT)}" frameborder="0"`;
     return `<iframe ${attributes({ src: address })} title="DLQ Lab" sandbox="allow-scripts allow-downloads" allow="clipboard-write" ${size}></iframe>`;
   }
-  const python = needsPython(embed) && `${folder}python/`;
+  const python = needsPython(embed) && 'auto';
   // With a target, VitePress's router does not take the link for one of its own pages.
   const target = format === 'documentation' ? '_self' : undefined;
   const script = `<script ${attributes({ type: 'module', src: `${folder}dlq-lab.js` })}></script>`;
   return [
     ...(format === 'element' ? [script] : []),
     `<p>${linkSnippet(address, embedTexts[language].fallback(title), target)}</p>`,
-    `<dlq-lab ${attributes({ lab, level, subject, story, lang: language, start, python, compact: isCompact, bare: true, 'self-study': selfStudy })}>`,
+    `<dlq-lab ${attributes({ lab, level, subject, story, lang: language, start, python, 'code-language': codeLanguage, compact: isCompact, bare: true, 'self-study': selfStudy })}>`,
     `  <svg width="1" height="${height}" display="block" aria-hidden="true"></svg>`,
     '</dlq-lab>',
   ].join('\n');

@@ -1,6 +1,6 @@
 // Where this build is published, and the addresses of its labs there.
 import { folder, site } from 'virtual:forms';
-import { form } from '../../core/form.ts';
+import { form, isPackage } from '../../core/form.ts';
 import { type LabId, pageFile } from '../../core/manifest.ts';
 import { address, fragment } from '../address.ts';
 import { frameAddress } from '../embed/snippet.ts';
@@ -17,8 +17,7 @@ export function publishedFolder(): string | undefined {
   if (site) return site;
   // With a plain `import.meta.url` a bundler would copy the folder's index into the page that it builds.
   const script = String(import.meta.url);
-  const isPackage = Object.values(form?.files ?? {}).some(([file]) => file?.load);
-  const isInPlace = script.startsWith('http') && !isPackage && (!form?.file.endsWith('.js') || script.includes(form.file));
+  const isInPlace = script.startsWith('http') && !isPackage() && (!form?.file.endsWith('.js') || script.includes(form.file));
   return isInPlace ? new URL(folder, script).href : undefined;
 }
 

@@ -1,6 +1,7 @@
 // The embed gallery: find a lab for a section of a course, try it, and copy its HTML.
 import { html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { type CodeLanguage, codeLanguages } from '../../../core/code-language.ts';
 import { pageFile, pageLab } from '../../../core/manifest.ts';
 import { fragment } from '../../../ui/address.ts';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
@@ -38,6 +39,7 @@ export class GalleryElement extends LitElement {
   @state() private query = '';
   /** Of the embedded lab. Until the author chooses one, it is the page's. */
   @state() private labLanguage: Language | undefined;
+  @state() private codeLanguage: CodeLanguage = 'javascript';
   @state() private format: EmbedFormat = 'element';
   @state() private collectsHandIns = false;
   /** Where the author publishes their own copy; empty uses this site. */
@@ -102,17 +104,22 @@ export class GalleryElement extends LitElement {
     const isElement = format !== 'frame';
     const selfStudy = isElement && !this.collectsHandIns;
     const labLanguage = this.labLanguage ?? language;
-    const embed = { ...entry.embed, title: entry.title(labLanguage), selfStudy, python: entry.embed.lab === 'code', language: labLanguage };
+    const isCode = entry.embed.lab === 'code';
+    const codeLanguage = isCode && this.codeLanguage !== 'javascript' ? this.codeLanguage : undefined;
+    const embed = { ...entry.embed, title: entry.title(labLanguage), selfStudy, python: isCode, codeLanguage, language: labLanguage };
+    const hasMarks = isExerciseSet(embed.lab) || embed.lab === 'lesson';
     // A pasted URL may be that of a file in the folder.
     const folder = ownFolder ? ownFolder.replace(/[\w-]+\.(html|js)([?#].*)?$/, '').replace(/[^/]$/, '$&/') : (snippetFolder() ?? '');
     const code = embedSnippet(format, embed, folder);
     const title = entry.title(language);
     const minutes = entry.minutes ? overviewTexts[language].minutes(entry.minutes) : '';
     const names = languages.map((it) => [it, texts[it].language]);
+    const codeNames = Object.entries(codeLanguages).map(([id, { name }]) => [id, name]);
     return html`<section class="gallery-stage" aria-label=${title}>
       <div class="gallery-bar">
-        <hgroup><h2 tabindex="-1">${title}</h2><p>${words.about(minutes, isExerciseSet(embed.lab) && !selfStudy)}</p></hgroup>
+        <hgroup><h2 tabindex="-1">${title}</h2><p>${words.about(minutes, hasMarks && !selfStudy)}</p></hgroup>
         ${select(words.language, names, embed.language, (it) => (this.labLanguage = it as Language))}
+        ${isCode ? select(words.codeLanguage, codeNames, this.codeLanguage, (it) => (this.codeLanguage = it as CodeLanguage)) : nothing}
         ${select(words.format, Object.entries(words.formats), format, (it) => (this.format = it as EmbedFormat))}
         ${isElement ? checkbox(words.collect, this.collectsHandIns, (it) => (this.collectsHandIns = it)) : nothing}
         <button class="text-link" aria-expanded=${showsHosting} aria-controls="hosting" @click=${() => (this.showsHosting = !showsHosting)}>${words.hosting}</button>

@@ -31,6 +31,7 @@ export const words = {
   about: (minutes: string, isGraded: boolean) =>
     `${minutes ? `${minutes}, ${isGraded ? 'graded' : 'not graded'}` : isGraded ? 'Graded' : 'Not graded'}. Try it here.`,
   language: 'Language of the lab',
+  codeLanguage: 'Programming language',
   format: 'Format',
   formats: { element: 'For my own site', documentation: 'For a documentation site', frame: 'For an LMS (iframe)' },
   loader: { label: 'First, add this line to your site’s head, once. Without it, no lab opens.', copy: 'Copy the line' },

@@ -22,6 +22,7 @@ export const words: GalleryText = {
   checklist: { title: 'Checklist ก่อนใช้จริง', line: 'หน้านี้ฝังไม่ได้ ให้ใช้ลิงก์แทน', terms: 'เช็กลิสต์, รายการตรวจ' },
   about: (minutes, isGraded) => `${minutes} ${isGraded ? 'มีคะแนน' : 'ไม่นับคะแนน'} ลองเล่นได้ที่นี่`,
   language: 'ภาษาของแล็บ',
+  codeLanguage: 'ภาษาโปรแกรม',
   format: 'รูปแบบ',
   formats: { element: 'สำหรับเว็บของฉัน', documentation: 'สำหรับเว็บเอกสาร', frame: 'สำหรับ LMS (iframe)' },
   loader: { label: 'ก่อนอื่น ให้ใส่บรรทัดนี้ใน head ของเว็บเพียงครั้งเดียว ถ้าไม่ใส่ แล็บจะไม่เปิด', copy: 'คัดลอกบรรทัดนี้' },
