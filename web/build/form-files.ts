@@ -45,7 +45,12 @@ export const moduleFile = (chunks: Chunks, contained: string[], form: Contents, 
   `${withoutPage}\n${chunks.register(contained)}${chunks.start(entries.module, form, importsFiles)}export const DlqLab = main.DlqLab;\n`;
 
 export function loaderFile(web: string): string {
-  const texts = Object.fromEntries(languages.map((language) => [language, pageWords[language].site.scriptFailed]));
+  const texts = Object.fromEntries(
+    languages.map((language) => {
+      const { scriptFailed, openedFromDisk } = pageWords[language].site;
+      return [language, { failed: scriptFailed, onDisk: openedFromDisk }];
+    }),
+  );
   // The block keeps the name out of the host's global scope.
   return `{\nconst FAILURE_TEXTS = ${JSON.stringify(texts)};\n${plainScript(`${web}/src/entries/element/loader.ts`)}}\n`;
 }

@@ -11,7 +11,7 @@ export type Notice = 'compiling' | 'failed' | 'releaseOnly';
 
 interface PageWords {
   build: Record<Notice, { title: string; next: string }> & { mainLab: string; needsFullBuild: string; needsHttp: string };
-  site: { noScript: string; readLesson: string; labHere: string; notStarted: string; missingFiles: string; scriptFailed: string; close: string };
+  site: { noScript: string; readLesson: string; labHere: string; notStarted: string; missingFiles: string; scriptFailed: string; openedFromDisk: string; close: string };
   course: { title: string; description: string; dlq: string; inDlq: string };
   labs: Record<LabName, Omit<Page, 'name'>>;
 }

@@ -1,8 +1,10 @@
 // What `dlq-lab-loader.js` shows in place of the labs when it cannot load `dlq-lab.js`.
+import { cpSync, writeFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import { embedSnippet, loaderSnippet } from '../../../web/src/ui/embed/snippet.ts';
 import type { Language } from '../../../web/src/ui/text/language.ts';
-import { type Answer, built, type Elsewhere, expect, page as hostPage, test } from '../elsewhere.ts';
+import { type Answer, built, type Elsewhere, expect, page as hostPage, siteFolder, test } from '../elsewhere.ts';
 import { whole } from '../lab.ts';
 import { windows } from '../stop-window.ts';
 
@@ -50,6 +52,16 @@ for (const [failure, script] of Object.entries(failures)) {
 test('as a module, the loader names the whole address too', async ({ page, elsewhere }) => {
   const address = await openHost(page, elsewhere, snippet('en'), undefined, 'type="module"');
   await expect(notices(page)).toContainText(address);
+});
+
+test('in a page that is opened from a disk, each lab says to use a server', async ({ page }, testInfo) => {
+  for (const file of ['dlq-lab-loader.js', 'dlq-lab.js']) cpSync(`${siteFolder}/${file}`, testInfo.outputPath(file));
+  writeFileSync(
+    testInfo.outputPath('page.html'),
+    hostPage(`<meta charset="utf-8">${loaderSnippet('./')}${snippet('en')}${snippet('th')}`).body,
+  );
+  await page.goto(pathToFileURL(testInfo.outputPath('page.html')).href);
+  await expect(page.locator('dlq-lab p')).toHaveText([/opened from a disk.*web server/, /ดิสก์.*เว็บเซิร์ฟเวอร์/]);
 });
 
 test('the notice follows the page’s language, keeps the element’s content, and appears once in each lab', async ({ page, elsewhere }) => {

@@ -32,25 +32,25 @@ async function announcedOrigin(output: Readable): Promise<string> {
   throw new Error('The preview server did not start');
 }
 
-test('the recipes warn of each generator’s own server, and lead to the preview', () => {
-  for (const server of ['docusaurus serve', 'mdbook serve']) {
-    expect(readGuide(GUIDE)).toMatch(new RegExp(`\`${server}\`.*snippet's link.*\\(#preview-under-a-base-path\\)`));
-  }
+test('the Docusaurus recipe warns of its own server, and leads to the preview', () => {
+  expect(readGuide(GUIDE)).toMatch(/`docusaurus serve`.*snippet's link.*\(#preview-under-a-base-path\)/);
 });
 
-test('in the guide’s preview of a book, Python runs and a snippet’s link opens its lab', async ({ page }, testInfo) => {
+test('in the guide’s preview of a book that has moved from /course/, Python runs and a snippet’s link opens its lab', async ({
+  page,
+}, testInfo) => {
   test.slow();
-  writeBook(testInfo.outputPath('preview/course'));
+  writeBook(testInfo.outputPath('preview/th/latest'));
   // Port 0 is any free one.
   const [command = '', ...args] = sampleIn(GUIDE, 'preview').replace('8000', '0').split(' ');
   const env = { ...process.env, PYTHONUNBUFFERED: '1' };
   const server = spawn(command, args, { cwd: testInfo.outputDir, env, stdio: ['ignore', 'pipe', 'ignore'] });
   try {
-    await page.goto(`${await announcedOrigin(server.stdout)}/course/part/chapter.html`);
+    await page.goto(`${await announcedOrigin(server.stdout)}/th/latest/part/chapter.html`);
     await whole(page);
     expect(await page.evaluate(checkInPage, pythonSolutionOf('ack-order'))).toMatchObject({ verdict: 'passed' });
     await page.getByRole('link', { name: 'in DLQ Lab' }).click();
-    await expect(page).toHaveURL(/\/course\/lab\/embed\.html\?lab=code/);
+    await expect(page).toHaveURL(/\/th\/latest\/lab\/embed\.html\?lab=code/);
     await expect(page.getByRole('textbox')).toBeVisible();
   } finally {
     server.kill();

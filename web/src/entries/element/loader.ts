@@ -3,7 +3,7 @@
 // It has no imports and no `import.meta`, so that a site can add it as a classic script or as a module.
 
 /** By language. The build supplies them from `site.LANGUAGE.json`. */
-declare const FAILURE_TEXTS: Record<string, string>;
+declare const FAILURE_TEXTS: Record<string, { failed: string; onDisk: string }>;
 
 {
   const TAG = 'dlq-lab';
@@ -16,7 +16,6 @@ declare const FAILURE_TEXTS: Record<string, string>;
   // A module has no `currentScript`, but its `import()` resolves a relative address against the module's own.
   const address = currentScript instanceof HTMLScriptElement ? new URL('dlq-lab.js', currentScript.src).href : './dlq-lab.js';
   const labs = document.getElementsByTagName(TAG);
-  const observer = new MutationObserver(() => void loadIfNeeded());
   let isLoading = false;
   let failures = 0;
   /** After a failed download, the next attempt waits for another page's lab. */
@@ -40,6 +39,16 @@ declare const FAILURE_TEXTS: Record<string, string>;
   const absoluteAddress = (): string => {
     const script = currentScript ?? document.querySelector('script[src*="dlq-lab-loader"]');
     return script instanceof HTMLScriptElement ? new URL(address, script.src).href : address;
+  };
+
+  /** A snippet's link has the site's base path from when it was copied. The frame's page is beside the loader, wherever the site is now. */
+  const updateLinks = (): void => {
+    for (const lab of labs) {
+      const link = lab.previousElementSibling?.querySelector<HTMLAnchorElement>('a[href^="/"][href*="/embed.html?"]');
+      if (!link) continue;
+      const page = new URL(`embed.html${link.search}${link.hash}`, new URL(absoluteAddress(), location.href));
+      if (page.origin === link.origin && page.href !== link.href) link.href = page.href;
+    }
   };
 
   /** The notice is in a shadow tree, so a framework that hydrates or renders the element finds only its own children. */
@@ -74,18 +83,16 @@ declare const FAILURE_TEXTS: Record<string, string>;
       const language = languageOf(lab);
       if (notice.lang === language) continue;
       notice.lang = language;
-      notice.textContent = `${FAILURE_TEXTS[language]} ${absoluteAddress()}`;
+      const { failed, onDisk } = FAILURE_TEXTS[language] ?? {};
+      const file = absoluteAddress();
+      notice.textContent = file.startsWith('file:') ? `${onDisk}` : `${failed} ${file}`;
     }
     if (heading) scrollBy({ top: heading.getBoundingClientRect().top - topBefore, behavior: 'instant' });
   };
 
   const loadIfNeeded = async (): Promise<void> => {
-    if (customElements.get(TAG)) {
-      observer.disconnect();
-      return;
-    }
     const lab = labs[0];
-    if (!lab || isLoading) return;
+    if (!lab || isLoading || customElements.get(TAG)) return;
     if (lab === failedLab) {
       // The page may have added a lab, or changed its language.
       showFailure();
@@ -102,10 +109,15 @@ declare const FAILURE_TEXTS: Record<string, string>;
     showFailure();
   };
 
+  const update = (): void => {
+    updateLinks();
+    void loadIfNeeded();
+  };
+
   const start = (): void => {
     // Some routers replace the whole body.
-    observer.observe(document, { childList: true, subtree: true, attributeFilter: ['lang'] });
-    void loadIfNeeded();
+    new MutationObserver(update).observe(document, { childList: true, subtree: true, attributeFilter: ['lang'] });
+    update();
   };
 
   adoptStyles(document, PRINT_STYLES);
