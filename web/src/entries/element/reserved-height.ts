@@ -5,7 +5,7 @@ const FINAL_ERRORS = ['failed', 'unknown_lab'];
 
 /** A page can be printed before its labs are ready. Paper then gets the element's own content, such as a link, and no gap. */
 const PRINT_STYLES = `@media screen { slot { display: none } }
-  @media print { :host > div, ::slotted(svg:empty) { display: none !important } :host(dlq-lab) { margin-block-end: 0 } }`;
+  @media print { :host > div, :host::after, ::slotted(svg:empty) { display: none !important } :host(dlq-lab) { margin-block-end: 0 } }`;
 
 export class ReservedHeight {
   readonly #element: HTMLElement;
