@@ -45,7 +45,7 @@ export class Drafts {
   }
 
   rememberLanguage(language: CodeLanguage): void {
-    if (language !== this.language) keepTexts(this.#key, { language: [language] });
+    keepTexts(this.#key, { language: [language] });
   }
 
   has(task: TaskName, language: CodeLanguage): boolean {

@@ -99,7 +99,7 @@ export class Workspace {
   }
 
   chooseLanguage(language: CodeLanguage): void {
-    this.drafts.rememberLanguage(language);
+    this.#prefer(language);
     this.open({ task: this.task, language });
   }
 
@@ -161,9 +161,14 @@ export class Workspace {
   }
 
   #moveTo(language: CodeLanguage, source: string, task?: TaskName): void {
-    this.drafts.rememberLanguage(language);
+    this.#prefer(language);
     this.open({ task: task ?? this.task, language });
     this.#notify({ kind: task ? 'moved' : 'switched', hasReplacedDraft: this.replaceDraft(source) });
+  }
+
+  /** A default that the learner only accepted is not stored, because it would override the `code-language` of other pages. */
+  #prefer(language: CodeLanguage): void {
+    if (language !== this.preferredLanguage) this.drafts.rememberLanguage(language);
   }
 
   #notify(notice: Notice): void {
@@ -174,7 +179,7 @@ export class Workspace {
   #save(source: string, previous?: string): void {
     this.drafts.write(this.task, this.language, { source, previous });
     // A link can set the language. Work in it must be there after a reload.
-    if (this.language !== this.preferredLanguage) this.drafts.rememberLanguage(this.language);
+    this.#prefer(this.language);
   }
 
   /** Every editor of a draft shows its latest text, so that none saves an older one over it. */
