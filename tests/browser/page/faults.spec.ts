@@ -163,12 +163,11 @@ WebAssembly.instantiateStreaming = async (...source) => {
   const make = instance.exports.checklab_new;
   const exports = {
     ...instance.exports,
-    checklab_new: (at, length) => {
-      const rules = new TextDecoder().decode(new Uint8Array(instance.exports.memory.buffer, at, length));
+    checklab_new: (rules) => {
       if (rules === 'p3-1-12~r24') {
         throw new WebAssembly.RuntimeError('unreachable');
       }
-      return make(at, length);
+      return make(rules);
     },
   };
   return { instance: { exports }, module };

@@ -101,7 +101,7 @@ test('an author starts their own scenario, and Reset returns to it', async ({ pa
       if (action === 'unchecked') await expect(page.locator('.outcome')).toHaveText(`2 × “${NAME}”`);
     }
     await expect(await lab.panel('note')).toContainText(`“${NAME}”: ALREADY HAPPENED`);
-    await expect(page).toHaveURL(/#4\.lifecycle\.c~s1-2~f~a~u\.\.oe\.p5-2-30\./);
+    await expect(page).toHaveURL(/#5\.lifecycle\.c~s1-2~f~a~happened~hold\.\.\.p5-2-30\./);
   });
 
   const link = new URL(page.url()).hash.slice(1);

@@ -47,6 +47,9 @@ test.describe('the Share link of every lab', () => {
     'The timer fires late': 'Worker 1: marked timer 1 DONE. Each timer fired once.',
   };
 
+  /** Today's link for a state whose options have become steps. */
+  const MIGRATED: Record<string, string> = { '3.lifecycle.o~o~o~a~u..oe': '5.lifecycle.o~o~o~a~happened~hold' };
+
   test('restores its state', async ({ page }) => {
     test.slow();
     const withState = links.filter(({ link }) => link.includes('#'));
@@ -62,7 +65,7 @@ test.describe('the Share link of every lab', () => {
       const state = async () => (fragment.includes('.') ? (await reported(page)).link : (await valuesOf(page.locator('select.picker')))[0]);
       // The sample has the same prices in dollars.
       const read = async () => ({ state: await state(), isShown: await isShown(page, REWORDED[shows] ?? shows.replace('$', '฿')) });
-      await expectRestored(page, link, read, { state: fragment, isShown: true });
+      await expectRestored(page, link, read, { state: MIGRATED[fragment] ?? fragment, isShown: true });
     }
   });
 
