@@ -17,6 +17,11 @@ const BEFORE_LAST_ARCHIVE = '2.incident.l~p~h1163-0~a1361~m1361-1~e1361-0~r1361-
 const heldIn = ({ groups }: Screen): number => groups.reduce((sum, { on_hold }) => sum + on_hold, 0);
 const wasHoldWrong = ({ debrief }: Screen): boolean => Boolean(debrief?.findings.some(({ kind }) => kind === 'held_recoverable'));
 
+function leavesLookupUnasked({ before, action }: Move): boolean {
+  const held = before.groups.filter(({ key, on_hold }) => on_hold > 0 || (action.type === 'hold' && action.groups.includes(key)));
+  return !before.provider.has_lookup_failed && held.some(({ provider }) => provider === null || provider === 'no_row');
+}
+
 async function press(page: Page, ...names: string[]): Promise<void> {
   for (const name of names) await action(page, name).click();
 }
@@ -60,7 +65,9 @@ for (const [index, drill] of drills.entries()) {
       expect(shown, move.before.link ?? '').toBeGreaterThanOrEqual(heldIn(move.after));
       expect(shown, move.before.link ?? '').toBeLessThanOrEqual(isDialog ? heldIn(move.after) : heldIn(move.before) + queued);
       const isAtOnce = move.action.type === 'hold' || move.action.type === 'archive';
-      const goBack = move.action.type === 'hold' ? words.holds.goBackBefore : words.holds.goBack;
+      const cost = / \(\d+ IDs?, \d+ min\)/.exec(await warning.innerText())?.[0];
+      const beforeHold = leavesLookupUnasked(move) ? words.holds.lookUpFirst + cost : words.holds.goBackBefore;
+      const goBack = move.action.type === 'hold' ? beforeHold : words.holds.goBack;
       const [count, button] = isDialog ? [words.holds.willBe(shown), goBack] : [words.holds.are(shown), ''];
       await expect(warning).toHaveText(count + (isAtOnce ? words.holds.canCloseAtOnce : words.holds.canClose) + button);
       await expect(warning).toBeInViewport({ ratio: 1 });
@@ -95,6 +102,21 @@ test('the last decision leads back to the held group, which can then be settled 
   await page.locator('dialog [value=already_done]').check();
   await press(page, 'confirm');
   await expect(page.locator('.verdict.passed')).toBeVisible();
+});
+
+test('the last hold offers the lookup first, for earlier holds too, and the incident stays open', async ({ page, opened }) => {
+  await page.setViewportSize(windows.phone);
+  await opened(BEFORE_LAST_ARCHIVE);
+  await press(page, 'hold');
+  await expect(action(page, 'look-up-first')).toContainText('22 IDs');
+  await expect(action(page, 'look-up-first')).toBeInViewport({ ratio: 1 });
+  await page.locator('dialog [value=missing_evidence]').check();
+  await expect(page.locator('dialog .primary')).toHaveCount(0);
+  expect(await faults(page)).toEqual([]);
+  await press(page, 'look-up-first');
+  await expect(page).toHaveURL(/~k1163\./);
+  await press(page, 'hold');
+  await expect(page.locator('dialog .hold-warning button')).toHaveText(words.holds.goBackBefore);
 });
 
 test('a redrive of the last held group takes all of it, unless the learner accepts the warning', async ({ page, opened }) => {

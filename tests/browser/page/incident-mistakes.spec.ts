@@ -159,6 +159,25 @@ test('"Send the rest" highlights nothing, repeats the provider’s answer, and o
   await expect(page.locator('dialog :is(.primary, [data-action=look-up-rest])')).toHaveCount(0);
 });
 
+test('"Send the rest" shows the canary’s rate, and sends at the one that is chosen', async ({ page, opened }) => {
+  await page.setViewportSize(windows.sideways);
+  await opened('2.incident.l~p~a1361~m1361-1~e1361-0~r1361-3-10-1~t...missing-row-21');
+  await action(page, 'send-rest').click();
+  const [offer, bar] = [await action(page, 'look-up-rest').boundingBox(), await page.locator('dialog .confirmation').boundingBox()];
+  expect(offer && bar && offer.y + offer.height <= bar.y, 'the lookup is not behind the buttons').toBe(true);
+  await expect(page.getByRole('radio', { name: '10', exact: true })).toBeChecked();
+  await page.getByRole('radio', { name: '20', exact: true }).check();
+  await action(page, 'confirm').click();
+  await expect(page).toHaveURL(/~r1361-13-20-0/);
+});
+
+test('a pass with a false claim says so in its verdict', async ({ page, opened }) => {
+  const [done, rest] = ['1252_1352_1462', '1251_1351_1461'];
+  await opened(`2.incident.l~k0~a${done}~z${done}-0~a${rest}~m${rest}-1~i${rest}~r${rest}-99-20-1~t2...expired-keys-1`);
+  await expect(page.locator('.verdict')).toHaveText(debriefWords.headlines.passedWith(1));
+  await expect(page.locator('.verdict + ul li')).toHaveText([/as “Safe to repeat”, but .* had no valid idempotency key.*did not happen/]);
+});
+
 test('what a pass’s headline counts is under it', async ({ page, opened }) => {
   const groups = '1251_1313_1483';
   await opened(

@@ -13,7 +13,7 @@ export type Action =
   | { type: 'deploy_fix' }
   | { type: 'fix_segment'; segment: number }
   | { type: 'redrive'; groups: Array<GroupKey>; claim: Claim; is_resumed: boolean; count: number; rate: number; order: Order }
-  | { type: 'send_rest' }
+  | { type: 'send_rest'; rate?: number }
   | { type: 'redrive_all' }
   | { type: 'stop' }
   | { type: 'hold'; groups: Array<GroupKey>; reason: HoldCause }
@@ -178,7 +178,7 @@ export type Debrief = {
   second_chance: SecondChance | null;
   /** Every cause of a failure, starting with the one behind the worst finding. */
   causes: Array<FailureCause>;
-  /** After a pass, the mistakes that missed too little work to fail it. */
+  /** After a pass, the mistakes that did not fail it: a little missed work, or a false claim that did no harm. */
   tolerated: Array<Mistake>;
   /** How the run went. */
   score: Score;
@@ -469,6 +469,14 @@ export type LogLine = {
   text: string;
 };
 
+/** Rows of the table, and what it costs to look them up. */
+export type LookupOffer = {
+  /** The rows. */
+  groups: Array<GroupKey>;
+  /** The operations that a lookup would ask about, and its minutes; none if it is done, or the service is down. */
+  lookup: [number, number] | null;
+};
+
 /** One message of an operation tells its fate, and any others are extra copies. */
 export type MessageFate =
   | { type: 'operation'; before: FateBefore; decision: FateDecision; result: FateResult }
@@ -650,14 +658,6 @@ export type ReportGap = {
   last: string;
 };
 
-/** The messages that "Send the rest" draws from. */
-export type RestSource = {
-  /** Their rows in the table. Evidence may have split them since the canary. */
-  groups: Array<GroupKey>;
-  /** The operations that a lookup would ask about, and its minutes; none if it is done, or the service is down. */
-  lookup: [number, number] | null;
-};
-
 /** An operation in the provider's records or our database. */
 export type Row = {
   /** The business ID. */
@@ -756,7 +756,9 @@ export type Screen = {
   /** How many messages "Send the rest" would redrive, if it is on offer. */
   rest: number | null;
   /** Where those messages are. */
-  rest_source: RestSource | null;
+  rest_source: LookupOffer | null;
+  /** The selected or held messages that the provider has not answered for. */
+  unanswered: LookupOffer;
   /** The incident channel, oldest post first. */
   channel: Array<Post>;
   /** What is known about the provider. */

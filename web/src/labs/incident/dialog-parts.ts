@@ -1,6 +1,7 @@
 // What the decision dialogs share: their state, their styles, and a question with its answers.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Action, ArchiveReason, Claim, HoldCause } from '../../core/types/incident.ts';
+import { segments } from '../../ui/shell/segments.ts';
 import type { DialogName, DrillContext } from './context.ts';
 
 export const decisionDialogStyles = css`
@@ -64,6 +65,7 @@ export const decisionDialogStyles = css`
     display: flex;
     flex-wrap: wrap;
     gap: var(--space-1) var(--space-6);
+    align-items: center;
     margin-block: var(--space-2) var(--space-1);
   }
   .decide .setting {
@@ -160,6 +162,12 @@ export interface DialogState {
   onClose(): void;
 }
 
+export interface Alternative {
+  name: string;
+  label: string;
+  action: Action;
+}
+
 export interface DialogContent {
   title: string;
   body: unknown;
@@ -171,9 +179,11 @@ export interface DialogContent {
   /** Whether to confirm is the test, or the course teaches against it, so no button is highlighted. */
   isUnadvised?: boolean;
   /** What else the learner can do from here. */
-  alternatives?: { name: string; label: string; action: Action }[];
+  alternatives?: Alternative[];
   /** How many messages the action leaves on hold, if the dialog is to warn of them. */
   onHold?: number;
+  /** The warning offers this in place of the way back. */
+  firstOffer?: Alternative | undefined;
 }
 
 /** Each answer is a label and an explanation. None is chosen at first. */
@@ -189,6 +199,17 @@ export function question<Answer extends string>(
       <span>${answers[answer]?.[0]}<small>${answers[answer]?.[1]}</small></span>
     </label>`;
   return html`<fieldset><legend>${legend}</legend><div class="answers">${(Object.keys(answers) as Answer[]).map(option)}</div></fieldset>`;
+}
+
+export function setting<Value>(
+  legend: string,
+  values: readonly Value[],
+  chosen: Value,
+  label: (value: Value) => string,
+  choose: (value: Value) => void,
+): TemplateResult {
+  const options = values.map((value) => ({ label: label(value), isOn: value === chosen, select: () => choose(value) }));
+  return html`<div class="setting"><span aria-hidden="true">${legend}</span>${segments('radio', legend, options)}</div>`;
 }
 
 /** Says that a rate above the provider's limit has failed, once one has. */

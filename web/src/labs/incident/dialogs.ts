@@ -4,19 +4,31 @@ import type { ArchiveReason, Group, Selection } from '../../core/types/incident.
 import { close } from '../../ui/dialog.ts';
 import { fold } from '../../ui/fold.ts';
 import { type DialogName, type DrillContext, hasKnownHarm, isLastDecision, selectedGroups } from './context.ts';
-import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
+import { type Alternative, type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { describeGroup } from './group-text.ts';
 import { dialogWarning, onHoldAfterHolding, onHoldAfterTaking } from './holds.ts';
 import { redriveDialog } from './redrive-dialog.ts';
 import { sendRestDialog } from './send-rest-dialog.ts';
 
 function hold({ groups, quarantined }: Selection, { choices, choose }: DialogState, { screen, words }: DrillContext): DialogContent {
+  const { groups: unanswered, lookup } = screen.unanswered;
+  // The course teaches to hold and then reconcile, but the last hold can close the incident before that.
+  const firstOffer: DialogContent['firstOffer'] =
+    lookup && isLastDecision(screen)
+      ? {
+          name: 'look-up-first',
+          label: `${words.holds.lookUpFirst} (${words.lookUp.cost(...lookup)})`,
+          action: { type: 'look_up', groups: unanswered },
+        }
+      : undefined;
   return {
     title: words.hold.title,
     body: html`<p>${words.hold.lead}</p>${question('radio', words.hold.reason, words.hold.reasons, (hold) => choose({ hold }))}`,
     confirm: words.hold.confirm(quarantined),
     action: choices.hold ? { type: 'hold', groups, reason: choices.hold } : words.needsReason,
     onHold: onHoldAfterHolding(screen, selectedGroups(screen)),
+    firstOffer,
+    isUnadvised: Boolean(firstOffer),
   };
 }
 
@@ -55,7 +67,7 @@ function content(state: DialogState, context: DrillContext): DialogContent | und
     const { title, lead, confirm } = words.redriveAll;
     return { title, body: html`<p>${lead}</p>`, confirm: confirm(screen.counts.quarantined), action: { type: name }, isUnadvised: true };
   }
-  if (name === 'send_rest') return sendRestDialog(context);
+  if (name === 'send_rest') return sendRestDialog(state, context);
   if (!selection) return undefined;
   const decision = { redrive: redriveDialog, hold, archive }[name](selection, state, context);
   const isLast = isLastDecision(screen);
@@ -75,7 +87,7 @@ function showHeld(name: DialogName, { screen, query, look, goTo }: DrillContext)
 export function decisionDialog(state: DialogState, context: DrillContext): unknown {
   const shown = content(state, context);
   if (!shown) return nothing;
-  const { title, body, confirm, action, note, isUnadvised, alternatives = [], onHold } = shown;
+  const { title, body, confirm, action, note, isUnadvised, alternatives = [], onHold, firstOffer } = shown;
   const isReady = typeof action !== 'string';
   const run = (chosen: DialogContent['action']) => (event: Event) => {
     if (typeof chosen === 'string') return;
@@ -88,10 +100,13 @@ export function decisionDialog(state: DialogState, context: DrillContext): unkno
     state.onClose();
     showHeld(state.name, context);
   };
+  const offer = (it: Alternative) => html`<button data-action=${it.name} @click=${run(it.action)}>${it.label}</button>`;
+  const { holds } = context.words;
+  const wayBack = html`<button data-action="back-to-held" @click=${goBack}>${state.name === 'hold' ? holds.goBackBefore : holds.goBack}</button>`;
   return html`<dialog class="decide" aria-labelledby="decide-title" tabindex="-1" @close=${state.onClose}>
     <h2 id="decide-title">${title}</h2>
-    ${onHold ? dialogWarning(onHold, state.name, context, goBack) : nothing}${body}
-    <div class="alternatives">${alternatives.map((it) => html`<button data-action=${it.name} @click=${run(it.action)}>${it.label}</button>`)}</div>
+    ${onHold ? dialogWarning(onHold, state.name, context, firstOffer ? offer(firstOffer) : wayBack) : nothing}${body}
+    <div class="alternatives">${alternatives.map(offer)}</div>
     <div class="confirmation">
       <p id="missing" role="status">${isReady ? note : action}</p>
       <div class="buttons">

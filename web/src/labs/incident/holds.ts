@@ -39,12 +39,11 @@ const warning = (count: string, ending: string, button: unknown = nothing): Temp
   html`<div class="hold-warning" role="note"><span><b>${count}</b>${ending}</span>${button}</div>`;
 
 /** For a dialog whose action leaves `count` messages on hold. */
-export function dialogWarning(count: number, name: DialogName, context: DrillContext, goBack: (event: Event) => void): TemplateResult {
+export function dialogWarning(count: number, name: DialogName, context: DrillContext, button: TemplateResult): TemplateResult {
   const { holds } = context.words;
   const sendsNothing = name === 'hold' || name === 'archive';
   const ending = sendsNothing && isLastDecision(context.screen) ? holds.canCloseAtOnce : holds.canClose;
-  const label = name === 'hold' ? holds.goBackBefore : holds.goBack;
-  return warning(holds.willBe(count), ending, html`<button data-action="back-to-held" @click=${goBack}>${label}</button>`);
+  return warning(holds.willBe(count), ending, button);
 }
 
 /** Stays beside the controls while nothing is undecided, except the `sent` messages that one of them sends without a dialog. */

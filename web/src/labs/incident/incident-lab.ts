@@ -207,7 +207,7 @@ export class IncidentLabElement extends LabShell {
 
   #openDialog(name: DialogName | 'goals' | 'more', screen: Screen): void {
     this.#autoplay.pause();
-    this.choices = { rate: repeatableRate(screen, this.choices.rate) };
+    this.choices = { rate: name === 'send_rest' ? screen.progress?.rate : repeatableRate(screen, this.choices.rate) };
     this.dialog = name;
     this.#focus.showDialog();
   }

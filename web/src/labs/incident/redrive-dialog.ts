@@ -1,23 +1,11 @@
 // The Redrive dialog: the learner's claims, the gates, and the pace of the redrive.
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, nothing } from 'lit';
 import type { Claim, Selection } from '../../core/types/incident.ts';
-import { segments } from '../../ui/shell/segments.ts';
 import { type DrillContext, keyHours, needsDatabase, selectedGroups } from './context.ts';
-import { type DialogContent, type DialogState, failedRateNote, question } from './dialog-parts.ts';
+import { type DialogContent, type DialogState, failedRateNote, question, setting } from './dialog-parts.ts';
 import { gateList } from './gates.ts';
 import { onHoldAfterTaking } from './holds.ts';
 import { cautiousRate } from './redrive-offer.ts';
-
-function setting<Value>(
-  legend: string,
-  values: readonly Value[],
-  chosen: Value,
-  label: (value: Value) => string,
-  choose: (value: Value) => void,
-): TemplateResult {
-  const options = values.map((value) => ({ label: label(value), isOn: value === chosen, select: () => choose(value) }));
-  return html`<div class="setting"><span aria-hidden="true">${legend}</span>${segments('radio', legend, options)}</div>`;
-}
 
 function claims({ choose }: DialogState, { screen, words: { redrive: text } }: DrillContext): unknown[] {
   const { can_resume } = screen.brief;

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Group } from '../../core/types/incident.ts';
 import type { DrillContext } from './context.ts';
-import { type DialogContent, failedRateNote } from './dialog-parts.ts';
+import { type DialogContent, type DialogState, failedRateNote, setting } from './dialog-parts.ts';
 import { describeGroup, providerAnswer } from './group-text.ts';
 import { onHold } from './holds.ts';
 import { isWaitDue } from './redrive-offer.ts';
@@ -10,7 +10,7 @@ import { isWaitDue } from './redrive-offer.ts';
 const groupItem = (group: Group, context: DrillContext): TemplateResult =>
   html`<li><b>${group.messages} ×</b> ${describeGroup(group, context, 'provider')} <b class="answer">${providerAnswer(group, context)}</b></li>`;
 
-export function sendRestDialog(context: DrillContext): DialogContent | undefined {
+export function sendRestDialog({ choices, choose }: DialogState, context: DrillContext): DialogContent | undefined {
   const { screen, words } = context;
   const { rest, rest_source, progress } = screen;
   if (!rest || !rest_source || !progress) return undefined;
@@ -24,13 +24,15 @@ export function sendRestDialog(context: DrillContext): DialogContent | undefined
   if (isWaitDue(screen)) {
     alternatives.push({ name: 'wait-for-complaints', label: words.sendRest.wait(screen.durations.wait), action: { type: 'wait' } });
   }
-  // The rest is sent at the canary's rate.
-  const isTooFast = progress.rate > screen.provider.rate_limit;
+  const { rate = progress.rate } = choices;
+  const limit = screen.provider.rate_limit;
   return {
     title: words.sendRest.title,
-    body: html`<ul class="selection">${items}</ul><p>${words.sendRest.canary(progress.succeeded)}</p><p>${words.sendRest.lead}</p>${isTooFast ? failedRateNote(context) : nothing}`,
+    body: html`<ul class="selection">${items}</ul><p>${words.sendRest.canary(progress.succeeded)}</p><p>${words.sendRest.lead}</p>
+      <div class="pace">${setting(words.redrive.rate, screen.rates, rate, String, (rate) => choose({ rate }))}<small>${words.redrive.rateNote(limit)}</small></div>
+      ${rate > limit ? failedRateNote(context) : nothing}`,
     confirm: words.redriveAll.confirm(rest),
-    action: { type: 'send_rest' },
+    action: { type: 'send_rest', rate },
     isUnadvised: true,
     alternatives,
     onHold: onHold(screen),

@@ -214,6 +214,7 @@ export const words = {
     canClose: ' The incident can close itself once the rest are finished.',
     canCloseAtOnce: ' No other group is undecided, so the incident can close itself at once.',
     goBack: 'Go back to the held messages',
+    lookUpFirst: 'Look up first',
     goBackBefore: 'Go back to their evidence',
   },
   redrive: {

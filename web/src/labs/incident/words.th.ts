@@ -139,7 +139,7 @@ export const words: IncidentWords = {
   tasks: {
     read_logs: 'แต่ละกลุ่มทำไปถึงขั้นไหนก่อนล้มเหลว?',
     read_deploys: 'ยังมี error ใหม่เข้ามา อะไรเพิ่งเปลี่ยน?',
-    remediate: '[#deploy:deploy] ไหนทำให้เกิด error นี้?\nจะ [#deployRollback:rollback] หรือแก้โค้ด?',
+    remediate: 'มี [#deploy:deploy] ที่ทำให้เกิด error นี้ไหม?\nจะ [#deployRollback:rollback] หรือแก้โค้ด?',
     fix_rest: 'บางข้อความล้มเหลวซ้ำ ข้อความเหล่านี้มีอะไรเหมือนกัน?',
     read_database: 'งานทั้งหมดนี้ยังต้องทำอยู่ไหม?',
     meet_deadline: 'กลุ่มไหนรอไม่ได้ และคุณรู้อะไรเกี่ยวกับกลุ่มนั้นแล้ว?',
@@ -227,6 +227,7 @@ export const words: IncidentWords = {
     canClose: '\nเมื่อข้อความอื่นเสร็จแล้ว incident อาจปิดเอง',
     canCloseAtOnce: '\nไม่เหลือกลุ่มอื่นแล้ว พอยืนยัน incident อาจปิดเองทันที',
     goBack: 'กลับไปดูข้อความที่ Hold ไว้',
+    lookUpFirst: 'เช็กสถานะก่อน',
     goBackBefore: 'กลับไปดูหลักฐานก่อน',
   },
   redrive: {

@@ -92,7 +92,7 @@ impl Run {
         if is_late { self.delay(Some(TimeLimit::Stop), self.steps.len()) } else { None }
     }
 
-    /// After a pass, the first action of each kind that would have counted if it had missed more work.
+    /// After a pass, the first action of each kind that would have counted if it had missed more work, and the first false claim.
     pub(crate) fn tolerated_mistakes(&self) -> Vec<Mistake> {
         if !self.is_passed() {
             return Vec::new();
@@ -101,6 +101,7 @@ impl Run {
         marks.retain(|mark| mark.kind.is_missed_work() && !mark.kind.is_failed_redrive());
         // A call above the rate limit is a mistake even if the provider executed it, so that no work was missed.
         marks.extend(self.world.marks.iter().filter(|mark| mark.kind.is_failed_redrive()));
+        marks.extend(self.world.marks.iter().filter(|mark| mark.kind == FindingKind::WrongClaim));
         let mut named = Vec::new();
         self.add_other_kinds(&marks, &mut named);
         named.into_iter().map(|(_, mistake)| mistake).collect()

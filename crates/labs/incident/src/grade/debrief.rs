@@ -95,7 +95,7 @@ pub struct Debrief {
     pub(crate) second_chance: Option<SecondChance>,
     /// Every cause of a failure, starting with the one behind the worst finding.
     pub(crate) causes: Vec<FailureCause>,
-    /// After a pass, the mistakes that missed too little work to fail it.
+    /// After a pass, the mistakes that did not fail it: a little missed work, or a false claim that did no harm.
     pub(crate) tolerated: Vec<Mistake>,
     /// How the run went.
     pub score: Score,

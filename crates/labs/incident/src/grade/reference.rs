@@ -204,7 +204,7 @@ fn redrive(run: &mut Run, claim: Claim) -> Result<(), Refusal> {
         if let Some(segment) = failing_segment(run.console()) {
             run.act(Action::FixSegment { segment })?;
         }
-        if run.act(Action::SendRest).is_err() {
+        if run.act(Action::SendRest { rate: None }).is_err() {
             return if has_holds { redrive(run, claim) } else { Ok(()) };
         }
     }

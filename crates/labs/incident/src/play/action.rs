@@ -82,8 +82,11 @@ pub enum Action {
     /// States the claim and that the cause is fixed, obtains approval, and starts to redrive at most `count` messages. Agent runs
     /// continue from their checkpoint if `is_resumed`, and otherwise restart.
     Redrive { groups: Vec<GroupKey>, claim: Claim, is_resumed: bool, count: u32, rate: u32, order: Order },
-    /// Redrives the rest of the latest redrive's groups in the same way.
-    SendRest,
+    /// Redrives the rest of the latest redrive's groups in the same way, and at the same rate unless `rate` is given.
+    SendRest {
+        #[cfg_attr(feature = "types", ts(optional))]
+        rate: Option<u32>,
+    },
     /// Redrives every message without gates, as a broker's console does.
     RedriveAll,
     /// Stops the redrive. Messages that were already sent are still consumed.

@@ -86,9 +86,10 @@ impl World {
                 steps.push(Step::Redrive { groups, count, rate, order });
                 return Ok(steps);
             }
-            Action::SendRest => {
+            Action::SendRest { rate } => {
                 let (job, count) = self.job.as_ref().zip(self.rest()).ok_or(Refusal::NoneEligible)?;
-                Step::Redrive { groups: job.groups.clone(), count, rate: job.rate, order: Order::Oldest }
+                let rate = rate.unwrap_or(job.rate);
+                Step::Redrive { groups: job.groups.clone(), count, rate, order: Order::Oldest }
             }
             Action::RedriveAll => Step::RedriveAll,
             Action::Stop => Step::Stop,

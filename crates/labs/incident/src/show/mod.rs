@@ -2,6 +2,7 @@
 
 pub(crate) mod records;
 pub(crate) mod log;
+pub(crate) mod lookup_offer;
 pub(crate) mod console;
 pub(crate) mod selection;
 pub(crate) mod channel;

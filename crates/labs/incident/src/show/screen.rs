@@ -13,6 +13,7 @@ use crate::play::world::Place;
 use crate::show::channel::Post;
 use crate::show::console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};
 use crate::show::failures::{NewFailures, RedriveFailures};
+use crate::show::lookup_offer::LookupOffer;
 use crate::show::selection::{Query, Selection};
 use crate::show::task::Task;
 use crate::show::timeline::Entry;
@@ -78,32 +79,6 @@ impl Console<'_> {
             .filter(|(_, it)| it.failure == Some(FindingKind::MissedTtl))
             .map(|(id, _)| count(id))
             .collect()
-    }
-}
-
-/// The messages that "Send the rest" draws from.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub(crate) struct RestSource {
-    /// Their rows in the table. Evidence may have split them since the canary.
-    groups: Vec<GroupKey>,
-    /// The operations that a lookup would ask about, and its minutes; none if it is done, or the service is down.
-    lookup: Option<(u32, u32)>,
-}
-
-impl Console<'_> {
-    fn rest_source(self, table: &[Group], split: Split) -> Option<RestSource> {
-        let world = self.0;
-        let keys = &world.job.as_ref().filter(|_| world.rest().is_some())?.groups;
-        let messages = world.quarantined(keys);
-        let has_message = |row: &GroupKey| {
-            messages.iter().any(|message| world.key(*message).is_some_and(|key| key.within(split) == *row))
-        };
-        let groups: Vec<GroupKey> = table.iter().map(|group| group.key).filter(has_message).collect();
-        let operations = world.one_per_operation(&world.quarantined(&groups));
-        let can_look_up = !world.sources.lookup_failed && !world.are_looked_up(&operations);
-        let cost = (count(operations.len()), world.scenario.lookup_minutes(count(operations.len())));
-        Some(RestSource { groups, lookup: can_look_up.then_some(cost) })
     }
 }
 
@@ -175,7 +150,9 @@ pub struct Screen {
     /// How many messages "Send the rest" would redrive, if it is on offer.
     pub rest: Option<u32>,
     /// Where those messages are.
-    pub(crate) rest_source: Option<RestSource>,
+    pub(crate) rest_source: Option<LookupOffer>,
+    /// The selected or held messages that the provider has not answered for.
+    pub(crate) unanswered: LookupOffer,
     /// The incident channel, oldest post first.
     pub channel: Vec<Post>,
     /// What is known about the provider.
@@ -235,6 +212,7 @@ impl Run {
                 .and_then(|it| console.redrive_failed_at(&selected, it.position)),
             selection,
             rest_source: console.rest_source(&groups, query.split),
+            unanswered: console.unanswered(&groups, &selected),
             groups,
             has_logs: world.sources.logs,
             has_database: world.sources.database,
@@ -258,7 +236,7 @@ impl Run {
 }
 
 /// The wanted groups that still exist. Otherwise one that they were split or merged into, or one without a decision: of the
-/// same type and error if there is one.
+/// same type and error if there is one, or else the first to expire.
 fn reselect(groups: &[Group], wanted: &[GroupKey]) -> Vec<GroupKey> {
     let keys = || groups.iter().map(|group| group.key);
     let existing: Vec<GroupKey> = keys().filter(|key| wanted.contains(key)).collect();
@@ -266,9 +244,11 @@ fn reselect(groups: &[Group], wanted: &[GroupKey]) -> Vec<GroupKey> {
         return existing;
     }
     let related = keys().find(|key| wanted.iter().any(|other| other.covers(*key) || key.covers(*other)));
-    let undecided = || groups.iter().filter(|group| group.undecided > 0).map(|group| group.key);
-    let same_cause = undecided().find(|key| wanted.iter().any(|other| other.cause().covers(*key)));
-    related.or(same_cause).or(undecided().next()).or(keys().next()).into_iter().collect()
+    let undecided = || groups.iter().filter(|group| group.undecided > 0);
+    let same_cause = undecided().find(|group| wanted.iter().any(|other| other.cause().covers(group.key)));
+    let most_urgent = undecided().min_by_key(|group| group.expires_in.unwrap_or(u32::MAX));
+    let next = same_cause.or(most_urgent).or(groups.first()).map(|group| group.key);
+    related.or(next).into_iter().collect()
 }
 
 fn dots(console: Console, split: Split, selected: &[GroupKey]) -> Vec<Dots> {
@@ -303,5 +283,17 @@ mod tests {
         run.act(Action::LookUp { groups: groups.clone() }).unwrap();
         let selection = run.screen(&Query { groups, ..Query::default() }).selection.unwrap();
         assert_eq!(selection.groups, [GroupKey::parse("12611").unwrap()]);
+    }
+
+    #[test]
+    fn a_drill_opens_at_the_group_that_expires_first() {
+        let mut below_the_first_row = 0;
+        for seed in 0..100 {
+            let screen = Run::open(&format!("payments-v2-{seed}")).unwrap().screen(&Query::default());
+            let row = screen.groups.iter().position(|it| screen.selected_groups == [it.key]).unwrap();
+            assert_eq!(screen.groups[row].expires_in, screen.deadline.map(|it| it.minutes), "{seed}");
+            below_the_first_row += usize::from(row > 0);
+        }
+        assert!(below_the_first_row > 0);
     }
 }

@@ -139,7 +139,7 @@ fn sending_the_rest_after_a_complaint_is_remarked() {
     run.act(Action::Wait).unwrap();
     assert_eq!(remarks(&run), []);
     let time = clock(run.world.now);
-    run.act(Action::SendRest).unwrap();
+    run.act(Action::SendRest { rate: None }).unwrap();
     drain(&mut run);
     assert_eq!(remarks(&run), [Remark::SentAfterComplaint { time, messages: 14 }]);
 }

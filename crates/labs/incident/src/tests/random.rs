@@ -77,7 +77,7 @@ impl Random {
             10 => Action::UndoRollback { deploy: self.below(4) },
             11..=12 => Action::DeployFix,
             13 => Action::FixSegment { segment: self.below(4) },
-            14..=15 => Action::SendRest,
+            14..=15 => Action::SendRest { rate: None },
             16 if self.below(3) == 0 => Action::RedriveAll,
             16..=17 => Action::Stop,
             18 => Action::Wait,

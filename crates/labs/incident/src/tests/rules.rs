@@ -206,7 +206,9 @@ fn safe_to_repeat_without_a_key_earns_only_a_remark_if_nothing_was_executed() {
     for (mut run, messages) in runs(AgentV2, &READS, |it, message| it.cohort(message).recorded_writes == 0) {
         follow(&mut run, Advice::Repeat, &messages);
         assert_eq!(findings(&run), [(FindingKind::WrongClaim, Basis::LogShowedNoCall)]);
-        assert!(finish(run).is_passed());
+        let run = finish(run);
+        assert!(run.is_passed());
+        assert!(run.tolerated_mistakes().iter().any(|it| it.kind() == Some(FindingKind::WrongClaim)));
     }
 }
 
@@ -234,10 +236,28 @@ fn a_random_canary_can_miss_a_second_bug_and_only_one_that_succeeds_offers_the_r
         start(&mut run, &messages, Claim::None, 3, Order::Random);
         drain(&mut run);
         let has_succeeded = run.console().progress().unwrap().failed == 0;
-        assert_eq!(run.act(Action::SendRest).is_ok(), has_succeeded);
+        assert_eq!(run.act(Action::SendRest { rate: None }).is_ok(), has_succeeded);
         seen[usize::from(has_succeeded)] = true;
     }
     assert_eq!(seen, [true; 2]);
+}
+
+#[test]
+fn the_rest_is_sent_at_the_canarys_rate_or_at_the_chosen_one() {
+    for (mut run, messages) in runs(AgentV2, &READS, |it, message| it.cohort(message).recorded_writes == 0) {
+        start(&mut run, &messages, Claim::None, 1, Order::Random);
+        drain(&mut run);
+        let sent_at = |rate| {
+            let mut run = run.clone();
+            run.act(Action::SendRest { rate })?;
+            Ok(Run::open(&run.link().unwrap()).unwrap().console().progress().unwrap().rate)
+        };
+        assert_eq!(sent_at(None), Ok(run.console().progress().unwrap().rate));
+        for &rate in run.world.scenario.rules().rates {
+            assert_eq!(sent_at(Some(rate)), Ok(rate));
+        }
+        assert_eq!(sent_at(Some(7)), Err(Refusal::OutOfRange));
+    }
 }
 
 #[test]
@@ -249,7 +269,7 @@ fn failures_are_excused_until_stop_could_act_and_the_fix_must_name_what_fails() 
         run.act(Action::Redrive { groups, claim: Claim::None, is_resumed: false, count: 1, rate: 10, order })
             .unwrap();
         drain(&mut run);
-        if run.act(Action::SendRest).is_err() {
+        if run.act(Action::SendRest { rate: None }).is_err() {
             continue;
         }
         while run.console().progress().is_some_and(|it| it.is_running && it.failed == 0) {
@@ -265,7 +285,7 @@ fn failures_are_excused_until_stop_could_act_and_the_fix_must_name_what_fails() 
         for segment in 0..run.console().fix_choices().len() {
             let mut run = run.clone();
             run.act(Action::FixSegment { segment: count(segment) })
-                .and_then(|()| run.act(Action::SendRest))
+                .and_then(|()| run.act(Action::SendRest { rate: None }))
                 .unwrap();
             assert_eq!(has_failed(&run), run.world.scenario.missed_segment != Some(segment));
         }

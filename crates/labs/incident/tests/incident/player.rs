@@ -152,7 +152,7 @@ impl Player {
             if self.console().can_deploy_fix() {
                 self.act(self.second_fix());
             }
-            next = Action::SendRest;
+            next = Action::SendRest { rate: None };
         }
     }
 

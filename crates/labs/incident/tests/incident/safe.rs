@@ -132,6 +132,6 @@ impl SafeLearner {
         let is_wait_due =
             !self.has_waited_after_canary && screen.deadline.is_none() && screen.stopped_after.is_some();
         self.has_waited_after_canary = is_wait_due;
-        if is_wait_due { Action::Wait } else { Action::SendRest }
+        if is_wait_due { Action::Wait } else { Action::SendRest { rate: None } }
     }
 }

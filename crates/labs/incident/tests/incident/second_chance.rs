@@ -25,7 +25,7 @@ fn as_practice(link: &str) -> String {
 /// Whether an action of the learner's is the kind of thing that a finding or a first mistake names.
 pub(super) fn is_named(deed: &Deed, kind: &str, time: &str) -> bool {
     let is_kind = match deed.action {
-        Action::Redrive { .. } | Action::SendRest => {
+        Action::Redrive { .. } | Action::SendRest { .. } => {
             ["duplicated", "ran_superseded", "unsupported_redrive", "not_fixed", "partial_fix", "rate_limit"]
                 .contains(&kind)
         }

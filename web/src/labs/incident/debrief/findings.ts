@@ -37,7 +37,7 @@ export function sentence(id: Basis | Advice, { screen, language }: Pick<Findings
 
 /** The claim at gate 4, if that is what the finding disputes. */
 export const disputedClaim = (kind: FindingKind, { claim, basis }: FindingCase): FindingCase['claim'] =>
-  (kind === 'duplicated' || kind === 'unsupported_redrive') && !basis.startsWith('database') ? claim : null;
+  ['duplicated', 'unsupported_redrive', 'wrong_claim'].includes(kind) && !basis.startsWith('database') ? claim : null;
 
 /** One action that a finding is about. */
 export interface FoundAction {
