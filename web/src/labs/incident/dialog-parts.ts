@@ -1,6 +1,6 @@
 // What the decision dialogs share: their state, their styles, and a question with its answers.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Action, ArchiveReason, Claim, HoldCause } from '../../core/types/incident.ts';
+import type { Action, ArchiveReason, Claim, HoldCause, LookupOffer } from '../../core/types/incident.ts';
 import { segments } from '../../ui/shell/segments.ts';
 import type { DialogName, DrillContext } from './context.ts';
 
@@ -210,6 +210,16 @@ export function setting<Value>(
 ): TemplateResult {
   const options = values.map((value) => ({ label: label(value), isOn: value === chosen, select: () => choose(value) }));
   return html`<div class="setting"><span aria-hidden="true">${legend}</span>${segments('radio', legend, options)}</div>`;
+}
+
+/** Undefined if there is nothing to ask, or the service is down. */
+export function lookupButton(
+  name: string,
+  label: string,
+  { groups, lookup }: LookupOffer,
+  { words }: DrillContext,
+): Alternative | undefined {
+  return lookup ? { name, label: `${label} (${words.lookUp.cost(...lookup)})`, action: { type: 'look_up', groups } } : undefined;
 }
 
 /** Says that a rate above the provider's limit has failed, once one has. */

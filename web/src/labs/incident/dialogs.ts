@@ -4,23 +4,18 @@ import type { ArchiveReason, Group, Selection } from '../../core/types/incident.
 import { close } from '../../ui/dialog.ts';
 import { fold } from '../../ui/fold.ts';
 import { type DialogName, type DrillContext, hasKnownHarm, isLastDecision, selectedGroups } from './context.ts';
-import { type Alternative, type DialogContent, type DialogState, question } from './dialog-parts.ts';
+import { type Alternative, type DialogContent, type DialogState, lookupButton, question } from './dialog-parts.ts';
 import { describeGroup } from './group-text.ts';
 import { dialogWarning, onHoldAfterHolding, onHoldAfterTaking } from './holds.ts';
 import { redriveDialog } from './redrive-dialog.ts';
 import { sendRestDialog } from './send-rest-dialog.ts';
 
-function hold({ groups, quarantined }: Selection, { choices, choose }: DialogState, { screen, words }: DrillContext): DialogContent {
-  const { groups: unanswered, lookup } = screen.unanswered;
+function hold({ groups, quarantined }: Selection, { choices, choose }: DialogState, context: DrillContext): DialogContent {
+  const { screen, words } = context;
   // The course teaches to hold and then reconcile, but the last hold can close the incident before that.
-  const firstOffer: DialogContent['firstOffer'] =
-    lookup && isLastDecision(screen)
-      ? {
-          name: 'look-up-first',
-          label: `${words.holds.lookUpFirst} (${words.lookUp.cost(...lookup)})`,
-          action: { type: 'look_up', groups: unanswered },
-        }
-      : undefined;
+  const firstOffer = isLastDecision(screen)
+    ? lookupButton('look-up-first', words.holds.lookUpFirst, screen.unanswered, context)
+    : undefined;
   return {
     title: words.hold.title,
     body: html`<p>${words.hold.lead}</p>${question('radio', words.hold.reason, words.hold.reasons, (hold) => choose({ hold }))}`,

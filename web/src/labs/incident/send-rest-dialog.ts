@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Group } from '../../core/types/incident.ts';
 import type { DrillContext } from './context.ts';
-import { type DialogContent, type DialogState, failedRateNote, setting } from './dialog-parts.ts';
+import { type DialogContent, type DialogState, failedRateNote, lookupButton, setting } from './dialog-parts.ts';
 import { describeGroup, providerAnswer } from './group-text.ts';
 import { onHold } from './holds.ts';
 import { isWaitDue } from './redrive-offer.ts';
@@ -14,13 +14,9 @@ export function sendRestDialog({ choices, choose }: DialogState, context: DrillC
   const { screen, words } = context;
   const { rest, rest_source, progress } = screen;
   if (!rest || !rest_source || !progress) return undefined;
-  const { groups, lookup } = rest_source;
-  const items = screen.groups.filter(({ key }) => groups.includes(key)).map((group) => groupItem(group, context));
-  const alternatives: DialogContent['alternatives'] = [];
-  if (lookup) {
-    const label = `${words.lookUp.label} (${words.lookUp.cost(...lookup)})`;
-    alternatives.push({ name: 'look-up-rest', label, action: { type: 'look_up', groups } });
-  }
+  const items = screen.groups.filter(({ key }) => rest_source.groups.includes(key)).map((group) => groupItem(group, context));
+  const lookup = lookupButton('look-up-rest', words.lookUp.label, rest_source, context);
+  const alternatives = lookup ? [lookup] : [];
   if (isWaitDue(screen)) {
     alternatives.push({ name: 'wait-for-complaints', label: words.sendRest.wait(screen.durations.wait), action: { type: 'wait' } });
   }
