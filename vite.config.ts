@@ -32,8 +32,8 @@ const rules: Plugin = {
   },
 };
 
-/** A style sheet without comments, and without the spaces that only people read. */
-const smaller = (sheet: string): string => sheet.replace(/\/\*.*?\*\//gs, '').replace(/\s+/g, ' ').replace(/ ?([{;,]) /g, '$1').replace(/: /g, ':');
+/** A style sheet without comments, and without the spaces and last semicolons that only people read. */
+const smaller = (sheet: string): string => sheet.replace(/\/\*.*?\*\//gs, '').replace(/\s+/g, ' ').replace(/ ?([{;,]) /g, '$1').replace(/: /g, ':').replace(/;} ?/g, '}');
 
 /** Takes the indentation out of the elements' templates and style sheets, as bundlers do with those in files. */
 const styles: Plugin = {
