@@ -10,6 +10,7 @@ import { DrillPlayer, leaveBrief } from './drill-player.ts';
 import { referenceLink } from './drill-reference.ts';
 import { expect, turnTo } from './lab.ts';
 import { handOver, RIGHT_NOTE, redriveAt } from './lesson.ts';
+import { failQuiz } from './quiz-player.ts';
 import { expectStopFits } from './stop-window.ts';
 import { displayed } from './words.ts';
 
@@ -51,7 +52,10 @@ async function passOnReplay(page: Page, variant: string): Promise<void> {
 
 const openReference = async (page: Page, variant: string): Promise<void> => turnTo(page, await referenceLink(variant));
 
-/** The English walk plays each drill. The others open the reference's link, which is quicker and finishes no stop. */
+/** Only chooses the variant. The walk answers its questions, one screen at a time. */
+const quiz = (variant: string): Answer => ({ seconds: 0, give: (page) => turnTo(page, variant) });
+
+/** The English walk plays each drill in the console. The others open the reference's link, which is quicker and finishes no stop. */
 const drill = (variant: string, seconds: number, play = playDrill, open = openReference): Answer => ({
   seconds,
   async give(page, language) {
@@ -62,25 +66,21 @@ const drill = (variant: string, seconds: number, play = playDrill, open = openRe
 });
 
 /** Stops the failures, gets the provider's report and archives a group by clicks. The reference's link does the rest. */
-async function decideFirstDrill(page: Page, variant: string): Promise<void> {
+async function decideFinalDrill(page: Page, variant: string): Promise<void> {
   await turnTo(page, `2.incident.l~d..p.${variant}`);
-  const click = async (selector: string) => {
-    await page.locator(selector).click();
-    await expectStopFits(page);
+  const click = async (...selectors: string[]) => {
+    for (const selector of selectors) {
+      await page.locator(selector).click();
+      await expectStopFits(page);
+    }
   };
-  for (const selector of [
-    '[data-action=show-deploys]',
-    '[data-action=roll_back] >> nth=1',
-    '[data-action=show-provider]',
-    '[data-action=request_report]',
-  ])
-    await click(selector);
+  await click('[data-action=show-deploys]', '[data-action=roll_back] >> nth=0', '.group .lane >> nth=0', '[data-action=request_report]');
   // A wide window shows both panes, and has no switch.
   if (await page.locator('.groups').isHidden()) await click('[data-action=switch-pane]');
-  // The last group has the calls that the provider executed.
-  for (const selector of ['.group .lane >> nth=-1', '[data-action=archive]', 'dialog [value=already_done]', '[data-action=confirm]'])
-    await click(selector);
-  await expect(page.locator('.group')).toHaveCount(2);
+  await expect(page.locator('.group')).toHaveCount(5);
+  // This group has the calls that the provider executed.
+  await click('[data-key="1152"] .lane', '[data-action=archive]', 'dialog [value=already_done]', '[data-action=confirm]');
+  await expect(page.locator('.group')).toHaveCount(4);
   await expect(page.locator('.group.open')).toBeInViewport({ ratio: 0.99 });
   await openReference(page, variant);
 }
@@ -114,8 +114,8 @@ const holdNote = (asked: typeof RIGHT_NOTE): Answer => ({ seconds: SECONDS.decis
 export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   lifecycle: ['hold', 'unchecked', 'hold', 'hold', 'hold'].map(decision),
   lesson: [moment(10), moment(11), holdNote(RIGHT_NOTE)],
-  'first-incident-v2': [drill('first-incident-v2-7', SECONDS.shortDrill, passOnReplay, decideFirstDrill)],
-  'missing-row': [drill('missing-row-7', SECONDS.shortDrill)],
+  'first-incident-v2': [quiz('first-incident-v2-7')],
+  'missing-row': [quiz('missing-row-7')],
   handlers: [handler('idempotency-key')],
   'agent-tool': [handler('agent-tool')],
   inbox: [handler('inbox')],
@@ -124,7 +124,7 @@ export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   'agent-v2': [drill('agent-v2-7', SECONDS.shortDrill)],
   // 65, 10 and 20 messages a second.
   'flow-levels': [8, 3, 5].map(redriveRate),
-  'payments-v2': [drill('payments-v2-7', SECONDS.drill)],
+  'payments-v2': [drill('payments-v2-7', SECONDS.drill, passOnReplay, decideFinalDrill)],
   end: questions.map(() => ({ seconds: SECONDS.decision, give: (page: Page) => page.locator('.review button').first().click() })),
 };
 
@@ -137,14 +137,22 @@ const pressing = (...actions: string[]): Answer => ({
 
 const after = (mistake: Answer, stop: StopId): Answer[] => [mistake, ...(referenceAnswers[stop] ?? [])];
 
-const giveUp = (variant: string): Answer[] => [pressing('close-incident', 'confirm'), drill(variant, 0)];
+const giveUp = (variant: string, ...before: string[]): Answer[] => [pressing(...before, 'close-incident', 'confirm'), drill(variant, 0)];
+
+const duplicateWork: Answer = {
+  seconds: 0,
+  async give(page) {
+    await failQuiz(page);
+    await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', 'retry');
+  },
+};
 
 /** The stops without a decision, each with a wrong answer first. Every run is played to its end. */
 export const answersWithMistakes: Partial<Record<StopId, Answer[]>> = {
   lifecycle: ['unchecked', 'hold', 'unchecked', 'unchecked', 'unchecked'].map(decision),
   lesson: [moment(12), moment(10), moment(11), holdNote([]), holdNote(['unknown_effect']), holdNote(RIGHT_NOTE)],
-  'first-incident-v2': giveUp('first-incident-v2-7'),
-  'missing-row': giveUp('missing-row-7'),
+  'first-incident-v2': [quiz('first-incident-v2-7'), duplicateWork],
+  'missing-row': [quiz('missing-row-7'), duplicateWork],
   handlers: after(pressing('check'), 'handlers'),
   inbox: after(pressing('check'), 'inbox'),
   'pattern-exercises': after(pressing('step', 'step', 'step', 'step', 'step', 'again'), 'pattern-exercises').toSpliced(
@@ -157,7 +165,7 @@ export const answersWithMistakes: Partial<Record<StopId, Answer[]>> = {
   'agent-v2': giveUp('agent-v2-7'),
   // Its reference answers begin with two wrong rates.
   'flow-levels': referenceAnswers['flow-levels'] ?? [],
-  'payments-v2': giveUp('payments-v2-7'),
+  'payments-v2': giveUp('payments-v2-7', 'close-sheet'),
   end: questions.map(({ right }) => ({
     seconds: 0,
     give: (page: Page) => page.locator(`.review button:not([data-option=${right}])`).first().click(),

@@ -7,6 +7,7 @@ import type { Language } from '../../web/src/ui/text/language.ts';
 import { referenceAnswers } from './course-answers.ts';
 import { allDecisions, nextCause } from './decision.ts';
 import { expect, whole } from './lab.ts';
+import { answer, rightAnswer } from './quiz-player.ts';
 
 const SECONDS_PER_DECISION = 30;
 const MAX_CLICKS = 40;
@@ -60,6 +61,12 @@ async function chooseNext(page: Page, effort: Effort): Promise<void> {
   await ((await wrong.count()) > 0 ? wrong.first() : group.locator(`[data-option="${right}"]`)).click();
 }
 
+async function answerQuiz(page: Page, effort: Effort): Promise<void> {
+  expect(++effort.clicks).toBeLessThan(MAX_CLICKS);
+  effort.answerSeconds += SECONDS_PER_DECISION;
+  await answer(page, [(await rightAnswer(page)) ?? '']);
+}
+
 /** Ends by leaving the stop. `inspect` sees the first screen, and the screen after every press or answer. */
 export async function walkStop(
   page: Page,
@@ -81,6 +88,10 @@ export async function walkStop(
     await inspect(action === '');
     [action] = await forward.evaluateAll((buttons) => buttons.map((button) => button.dataset['action']));
     for (const text of await page.evaluate(visibleTexts)) seen.add(text);
+    if ((await page.locator('.quiz').count()) > 0 && (!action || answers.length > 0)) {
+      await (answers.shift()?.give(page, language) ?? answerQuiz(page, effort));
+      continue;
+    }
     if (!action && (await page.locator('[data-decision]').count()) > 0) {
       await chooseNext(page, effort);
       continue;
@@ -91,7 +102,9 @@ export async function walkStop(
       continue;
     }
     if (action === 'revise') await forward.click();
-    if (!action || action === 'revise' || (action === 'check' && answers.length > 0)) {
+    // The deploys' dialog asks which to roll back, and covers the forward button that opened it.
+    const isAsked = !action || (action === 'show-deploys' && (await page.getByRole('dialog').isVisible()));
+    if (isAsked || action === 'revise' || (action === 'check' && answers.length > 0)) {
       expect(answers, 'an answer is due').not.toEqual([]);
       await answers.shift()?.give(page, language);
       continue;

@@ -1,6 +1,6 @@
 // Seeded learners who decide at random or with bad habits, played against the core alone. A page test opens the moments that it needs from their links.
 import type { Action, HoldCause, Screen } from '../../web/src/core/types/incident.ts';
-import { openRun } from './drill-reference.ts';
+import { openRun, QUERY } from './drill-reference.ts';
 import { type Pick, seeded } from './seeded.ts';
 
 export interface Move {
@@ -9,8 +9,6 @@ export interface Move {
   after: Screen;
 }
 
-/** As the page groups them. */
-const QUERY = { split: { provider: true, database: true, segment: false, repeat: false } };
 const HOLD_REASONS: HoldCause[] = ['missing_evidence', 'needs_owner', 'expired', 'no_fix'];
 const MAX_MOVES = 60;
 

@@ -1,10 +1,9 @@
-// Plays the reference's decisions on the drill's page, and counts every press. The page's clock must be paused.
+// Plays the reference's decisions in the drill's console, and counts every press. The page's clock must be paused.
 import type { Locator, Page } from '@playwright/test';
-import type { IncidentEvidenceElement } from '../../web/src/labs/incident/evidence/evidence.ts';
-import { referenceLink } from './drill-reference.ts';
+import { openRun, QUERY, referenceLink } from './drill-reference.ts';
 import { expect } from './lab.ts';
 
-const SOURCES: Record<string, string> = { d: 'deploys', b: 'database', p: 'provider' };
+const SOURCES: Record<string, string> = { b: 'read_database', p: 'request_report' };
 const ARCHIVE_REASONS = ['already_done', 'superseded', 'copy', 'expired'];
 /** Longer than any minute of autoplay. */
 const MINUTE_MS = 10_000;
@@ -23,7 +22,7 @@ const action = (name: string): string => `[data-action=${name}]`;
 /** Leaves the brief, which has no links, without taking a step. */
 export async function leaveBrief(page: Pick<Page, 'locator'>): Promise<void> {
   await page
-    .locator(`${action('start')}, #tab-message`)
+    .locator(`${action('start')}, .group .lane`)
     .first()
     .click();
 }
@@ -39,6 +38,8 @@ export class DrillPlayer {
   /** The message types and errors whose log was shown. Rows that differ only in other columns have the same log. */
   readonly #read = new Set<string>();
   #hasLeftReference = false;
+  /** The link to the reference's steps before the current one. */
+  #played = '';
   readonly #page: Page;
   readonly #operate: (control: Locator) => Promise<void>;
 
@@ -50,9 +51,13 @@ export class DrillPlayer {
   /** Afterwards the page's link has exactly the reference's steps, unless the variant has a second bug. */
   async play(variant: string, isReplay = false): Promise<void> {
     const link = await referenceLink(variant);
-    const steps = (link.split('.')[2] ?? '').split('~').map(parse);
+    const texts = (link.split('.')[2] ?? '').split('~');
+    const steps = texts.map(parse);
     if (await this.#isShown(action('start'))) await this.#press(action('start'));
-    for (const step of steps) await this.#step(step);
+    for (const [index, step] of steps.entries()) {
+      if (step.letter !== 'z') this.#played = link.replace(texts.join('~'), texts.slice(0, index).join('~'));
+      await this.#step(step);
+    }
     // The reference ends with one archive, which a link has as a step per reason.
     const archives = steps.filter(({ letter }) => letter === 'z');
     if (archives.length > 0) {
@@ -66,10 +71,12 @@ export class DrillPlayer {
   }
 
   async #step({ letter, keys, number, rate }: ReturnType<typeof parse>): Promise<void> {
-    if (SOURCES[letter]) return this.#openTab(SOURCES[letter]);
+    if (SOURCES[letter]) return this.#obtain(SOURCES[letter]);
     switch (letter) {
       case 'l':
         return this.#press('[data-action=read-logs]');
+      case 'd':
+        return this.#press('[data-action=read-deploys]');
       case 'u':
         return this.#press(`[data-action=roll_back] >> nth=${number}`);
       case 'f':
@@ -77,7 +84,6 @@ export class DrillPlayer {
       case 'g':
         // Beside the lanes, the failed message is open already.
         if (!(await this.#isShown(action('fix_segment')))) await this.#press('[data-forward][data-action=show-failure]');
-        await expect(this.#page.locator('#tab-message')).toHaveAttribute('aria-selected', 'true');
         return this.#press(`[data-action=fix_segment] >> nth=${number}`);
       case 'k':
         return this.#decide(keys, 'look-up');
@@ -119,13 +125,8 @@ export class DrillPlayer {
     return this.#page.locator(selector).first().isVisible();
   }
 
-  /** The open group, and the groups in the order in which the evidence steps through them. */
-  async #groups(): Promise<{ open: string; keys: string[] }> {
-    if (await this.#isShown('.groups')) return { open: (await this.#page.locator('.group.open').getAttribute('data-key')) ?? '', keys: [] };
-    return this.#page.locator('dlq-incident-evidence').evaluate(({ screen }: IncidentEvidenceElement) => ({
-      open: screen?.selection?.groups[0] ?? '',
-      keys: screen?.groups.map(({ key }) => key) ?? [],
-    }));
+  async #openGroup(): Promise<string> {
+    return (await this.#page.locator('.group.open, .open-group').getAttribute('data-key')) ?? '';
   }
 
   /** A wide screen shows both. */
@@ -133,18 +134,24 @@ export class DrillPlayer {
     if (!(await this.#isShown(`.${pane}`))) await this.#press(action('switch-pane'));
   }
 
-  async #openTab(name: string): Promise<void> {
-    if (await this.#isShown(action(`read-${name}`))) return this.#press(action(`read-${name}`));
+  async #obtain(name: string): Promise<void> {
     await this.#goTo('evidence');
-    await this.#press(`#tab-${name}`);
+    await this.#press(action(name));
+  }
+
+  /** The card's button that steps to a group, if there is one. A phone does not show the groups' order beside the card. */
+  async #stepTo(key: string): Promise<string | undefined> {
+    if (this.#hasLeftReference || !(await this.#isShown(action('next-group')))) return undefined;
+    const keys = (await openRun(this.#played)).screen(QUERY).screen.groups.map((group) => group.key);
+    const open = keys.indexOf(await this.#openGroup());
+    if (keys[(open + 1) % keys.length] === key) return action('next-group');
+    return keys.at(open - 1) === key ? action('previous-group') : undefined;
   }
 
   async #showEvidence(key: string): Promise<void> {
-    const { open, keys } = await this.#groups();
-    if (open === key && (await this.#isShown('.evidence'))) return;
-    const distance = (keys.indexOf(key) - keys.indexOf(open) + keys.length) % keys.length;
-    if ((distance === 1 || distance === keys.length - 1) && (await this.#isShown(action('next-group'))))
-      return this.#press(action(distance === 1 ? 'next-group' : 'previous-group'));
+    if ((await this.#openGroup()) === key && (await this.#isShown('.evidence'))) return;
+    const step = await this.#stepTo(key);
+    if (step) return this.#press(step);
     await this.#goTo('groups');
     await this.#press(`[data-key="${key}"] .lane`);
   }
@@ -153,9 +160,8 @@ export class DrillPlayer {
     for (const key of keys) {
       if (this.#read.has(causeOf(key))) continue;
       await this.#showEvidence(key);
-      if ((await this.#page.locator('#tab-logs').getAttribute('aria-selected')) !== 'true') await this.#press('#tab-logs');
       await expect(this.#page.locator('.group.open, .open-group')).toHaveAttribute('data-key', key);
-      await expect(this.#page.getByRole('tabpanel').locator('.log')).toBeInViewport();
+      await expect(this.#page.locator('.excerpt')).toBeInViewport();
       this.#read.add(causeOf(key));
     }
   }
@@ -170,12 +176,12 @@ export class DrillPlayer {
   }
 
   async #select(keys: string[]): Promise<void> {
-    const { open } = await this.#groups();
+    const open = await this.#openGroup();
     // The open group needs no press, and a log that is still unread opens its group anyway.
     const cost = (key: string) => (key === open ? 0 : this.#read.has(causeOf(key)) ? 2 : 1);
     for (const key of keys.toSorted((a, b) => cost(a) - cost(b))) {
       await this.#readLogs([key]);
-      const isOpen = (await this.#groups()).open === key;
+      const isOpen = (await this.#openGroup()) === key;
       if (keys.length > 1 && (await this.#isShown('.check [aria-label]'))) {
         if (!isOpen) await this.#goTo('groups');
         await this.#press(`[data-key="${key}"] input`);

@@ -3,6 +3,9 @@ import { readFileSync } from 'node:fs';
 import { target } from '../../web/build/target.ts';
 import type { DrillView } from '../../web/src/core/types/incident.ts';
 
+/** As the page groups the messages. */
+export const QUERY = { split: { provider: true, database: true, segment: false, repeat: false } };
+
 interface Run {
   act(action: object, query: object): DrillView;
   screen(query: object): DrillView;

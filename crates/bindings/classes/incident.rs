@@ -42,6 +42,16 @@ impl DrillLab {
         to_js(&DrillView::new(&self.0, &query, refusal))
     }
 
+    /// Answers the next question of the screen's quiz, and returns the new view.
+    ///
+    /// # Errors
+    /// Throws when the answer or the query is malformed. The run is then unchanged.
+    pub fn answer(&mut self, answer: JsValue, query: JsValue) -> Result<JsValue, Error> {
+        let query: Query = from_js(query)?;
+        let refusal = self.0.answer(from_tagged_js(answer)?, query.is_shuffled).err();
+        to_js(&DrillView::new(&self.0, &query, refusal))
+    }
+
     /// Returns the seed of a variant with different complications, searching from `seed`.
     ///
     /// # Errors

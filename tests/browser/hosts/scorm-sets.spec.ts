@@ -15,10 +15,11 @@ import { expect, test } from '../elsewhere.ts';
 import { completionCodes, solveFirstContact } from '../exercise.ts';
 import { whole } from '../lab.ts';
 import { recordIn, serveCourse, versions } from '../lms.ts';
+import { passQuiz } from '../quiz-player.ts';
 
 const words = scormWords.en;
 
-/** One solved exercise of each set. A case is solved in the page. */
+/** One solved exercise of each set. */
 const stored = {
   ...storedCodes,
   'pattern-exercises': ['dlq1.rebalance-batch.1.s2~r.rebalance_after-batch_idempotent-handler.4KaQFW8'],
@@ -29,6 +30,9 @@ const stored = {
   cases: [],
 };
 
+/** The exercises that are solved in the page. */
+const PLAYED: Record<string, string> = { cases: 'consumer-upgrade', 'incident-v2': 'first-incident-v2' };
+
 const UNKNOWN = ['dlq2.first-contact.of-a-later-version', 'dlq1.custom-email-1a2b.1.c..AAAAAAA', 'dlqs1.later-task.py.own'];
 
 for (const scorm of versions) {
@@ -38,16 +42,20 @@ for (const scorm of versions) {
     expect([folders.incident.levels, folders['incident-v2'].levels]).toEqual([3, 5]);
     for (const set of packagedSets) {
       const launch = await serveCourse(page, elsewhere, scorm, set);
-      const lines = [...(own[set] ?? []).slice(0, 1), ...(own[otherSets[set] ?? ''] ?? completionCodes.slice(0, 1)), ...UNKNOWN];
-      const sco = await launch('learner-a', lines.join('\n'));
+      const earlier = (own[set] ?? []).slice(0, 1);
+      const others = [...(own[otherSets[set] ?? ''] ?? completionCodes.slice(0, 1)), ...UNKNOWN];
+      const sco = await launch('learner-a', [...earlier, ...others].join('\n'));
       if (set === 'cases') {
         await sco.locator('dlq-lab').evaluate((lab) => lab.setAttribute('start', 'consumer-upgrade'));
         await sco.locator('[data-action=redrive]').press('Enter');
       }
+      if (set === 'incident-v2') await passQuiz(sco);
       const total = set === 'code' ? 7 : (folders[set].levels ?? 0);
-      await expect.poll(() => recordIn(page), set).toMatchObject(scorm.grade(Math.round(100 / total)));
-      const solved = set === 'cases' ? [expect.stringMatching(/^dlq1\.consumer-upgrade\./)] : [];
-      expect((await recordIn(page)).suspend_data.split('\n'), set).toEqual([...solved, ...lines]);
+      const played = PLAYED[set];
+      const solved = played ? [expect.stringMatching(`^dlq1\\.${played}\\.`)] : [];
+      const count = earlier.length + solved.length;
+      await expect.poll(() => recordIn(page), set).toMatchObject(scorm.grade(Math.round((100 * count) / total)));
+      expect((await recordIn(page)).suspend_data.split('\n'), set).toEqual([...earlier, ...solved, ...others]);
       await expect(sco.locator('a[href], [data-action=share], .warning'), set).toHaveCount(0);
     }
     expect(elsewhere.said.filter((line) => !line.includes('GL Driver Message'))).toEqual([]);

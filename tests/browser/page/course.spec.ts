@@ -19,6 +19,9 @@ import { displayed, labWords } from '../words.ts';
 const WORDS_PER_MINUTE = 150;
 const SECONDS_PER_CLICK = 10;
 
+/** The drills that every walk plays. */
+const QUIZZES = ['first-incident-v2', 'missing-row'];
+
 const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0);
 
 const estimate = ({ words, clicks, answerSeconds }: Effort): number =>
@@ -118,7 +121,7 @@ for (const [language, window] of [
       await page.goto('./index.html');
       const rows: (Stop & Effort)[] = [];
       // A run that is opened from a link finishes nothing.
-      const staysOpen = (stop: Stop) => language !== 'en' && stop.page === 'incident';
+      const staysOpen = (stop: Stop) => language !== 'en' && stop.page === 'incident' && !QUIZZES.includes(stop.id);
       const walkPart = async (part: PartId) => {
         for (const [index, stop] of path[part].entries()) {
           await test.step(stop.id, async () => {
@@ -142,14 +145,14 @@ for (const [language, window] of [
         await expect(page.locator('[data-forward]')).toBeInViewport({ ratio: 1 });
         await page.locator(isChapter(part) ? '[data-forward]' : '.split-actions [href$="#codes"]').click();
       }
-      // The English walk passes its first drill on a replay.
-      await expect(page.locator('.total')).toHaveText(language === 'en' ? /\b6 of 7/ : /4 จาก 7/);
+      // The English walk passes the final drill on a replay, and the others leave it open.
+      await expect(page.locator('.total')).toHaveText(language === 'en' ? /\b6 of 7/ : /6 จาก 7/);
       await page.goBack();
       await page.locator('a.bonus').click();
       await walkPart('bonus');
-      await expect(page).toHaveURL(language === 'en' ? /#end$/ : /first-incident-v2/);
+      await expect(page).toHaveURL(language === 'en' ? /#end$/ : /payments-v2/);
       await whole(page);
-      if (window === 'phone') await expectGraded(page, 4);
+      if (window === 'phone') await expectGraded(page, 6);
       await page.goto('./learn.html');
       heard.check();
       checkQuestions(rows);

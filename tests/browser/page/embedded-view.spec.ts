@@ -1,5 +1,5 @@
 // An embedded lab keeps its main action near the picture: on the course's path, in every exercise set, and in a SCORM package.
-import type { Frame } from '@playwright/test';
+import type { Frame, Locator } from '@playwright/test';
 import { lessonExercises, path, type Stop } from '../../../web/src/site/path.ts';
 import { packagedSets } from '../../../web/src/site/scorm/sets.ts';
 import { chapterGroups } from '../../../web/src/site/teach/gallery/entries.ts';
@@ -12,6 +12,7 @@ import { type Attributes, embed, embedNext, expectOneView, hosts } from '../embe
 import { codeField, forward, handIn, pick } from '../exercise.ts';
 import { whole } from '../lab.ts';
 import { serveCourse, versions } from '../lms.ts';
+import { answer, passQuiz } from '../quiz-player.ts';
 import { windows } from '../stop-window.ts';
 
 test.use({ viewport: windows.phone });
@@ -92,10 +93,24 @@ function embedsOf({ page: lab, entries = [''], decisions }: Stop): Attributes[] 
   return entries.map((entry): Attributes => (decisions ? { lab, start: entry } : { lab, level: entry }));
 }
 
+/** Duplicates a group's work, and then passes the new variant. */
+async function walkQuiz(frame: Frame, name: string): Promise<void> {
+  let count = 0;
+  const operate = async (control: Locator): Promise<void> => {
+    await control.dispatchEvent('click');
+    await expectOneView(frame, `${name} after press ${++count}`);
+  };
+  await passQuiz(frame, { until: 'look_up', operate });
+  await answer(frame, ['redrive', 'retry'], operate);
+  await passQuiz(frame, { operate });
+}
+
 async function walkEmbed(frame: Frame, attributes: Attributes, name: string): Promise<void> {
   await expect(frame.getByRole('alert').filter({ hasText: /\S/ })).toHaveCount(0);
-  const steps = stepsOf(attributes);
+  const isQuiz = /^(first-incident-v2|missing-row)-/.test(attributes['start'] ?? '');
+  const steps = isQuiz ? [] : stepsOf(attributes);
   await walk(frame, name, steps ? 0 : MAX_PRESSES);
+  if (isQuiz) await walkQuiz(frame, name);
   for (const [index, step] of steps?.entries() ?? []) {
     await (typeof step === 'string' ? frame.locator(step).dispatchEvent('click') : step(frame));
     await expectOneView(frame, `${name} after step ${index + 1}`);
@@ -179,13 +194,21 @@ for (const lab of exerciseSets) {
   });
 }
 
-test('a compact drill opens on its rules, and its debrief is not cut off', async ({ page }) => {
+test('a compact drill opens on its rules, and its ending is not cut off in a quiz or in the console', async ({ page }) => {
+  const expectInView = async (...parts: string[]): Promise<void> => {
+    for (const part of parts) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  };
   for (const viewport of [windows.phone, windows.laptop]) {
     await page.setViewportSize(viewport);
     await embed(page, 'element', { lab: 'incident-v2', start: 'first-incident-v2-7', compact: '', lang: 'th' });
-    for (const part of ['.brief', action('start')]) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+    await expectInView('.brief', action('start'));
+    await passQuiz(page);
+    await expectInView('.verdict', '[data-forward]');
+
+    await embed(page, 'element', { lab: 'incident-v2', start: 'expired-keys-7', compact: '', lang: 'th' });
+    await expectInView('.brief', action('start'));
     await page.locator('dlq-lab').evaluate((lab, link) => lab.setAttribute('start', link), await referenceLink('first-incident-v2-7'));
-    for (const part of ['.verdict', '[data-forward]']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+    await expectInView('.verdict', '[data-forward]');
   }
 });
 

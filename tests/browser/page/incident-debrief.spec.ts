@@ -4,7 +4,6 @@ import type { Page } from '@playwright/test';
 import type { IncidentDebriefElement } from '../../../web/src/labs/incident/debrief/debrief.ts';
 import { words as wordsSource } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { faults } from '../axe.ts';
-import { leaveBrief, selectEveryGroup } from '../drill-player.ts';
 import { forward } from '../exercise.ts';
 import { expect, testOf, turnTo } from '../lab.ts';
 import { displayed } from '../words.ts';
@@ -14,17 +13,6 @@ const words = displayed(wordsSource);
 const test = testOf('incident');
 
 const showFull = (page: Page) => page.getByRole('button', { name: words.analysis }).click();
-
-test('the debrief credits the lookups of a learner who never opened the report', async ({ page, opened }) => {
-  await opened('missing-row-7');
-  await leaveBrief(page);
-  await page.locator('[data-action=read-logs]').click();
-  await selectEveryGroup(page);
-  await page.locator('[data-action=look-up]').click();
-  await expect(page).toHaveURL(/~k\d/);
-  await turnTo(page, new URL(page.url()).hash.slice(1).replace(/\.\.\./, '~c...'));
-  await expect(page.locator('.drill-takeaway')).toContainText(/You looked up \d+ IDs.*did not open.*no row for \d+ calls/);
-});
 
 test('the debrief explains a harm, and only a first attempt earns a code', async ({ page, opened }) => {
   // The learner deploys a fix, redrives everything without gates and waits.

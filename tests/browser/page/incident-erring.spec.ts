@@ -57,11 +57,12 @@ function taskLineFaults({ taskLine, nextStep }: TaskLine, screen: Screen, sent: 
     query,
     view,
     words,
+    language: words === thai ? 'th' : 'en',
     isNarrow: true,
     autoplay: { isPlaying: false },
     latestComplaint: () => undefined,
     look: (change: object) => Object.assign(query, change),
-    goTo: (pane: string, tab: string) => Object.assign(view, { pane, tab }),
+    goTo: (pane: string) => Object.assign(view, { pane }),
   } as unknown as DrillContext;
   const failed = failedAgain(screen);
   const groups = sent.flatMap((id) => failed.get(id) ?? []);
@@ -70,7 +71,7 @@ function taskLineFaults({ taskLine, nextStep }: TaskLine, screen: Screen, sent: 
   const numbers = line.match(/\d+/g)?.map(Number) ?? [];
   const isRunning = screen.progress?.is_running;
   if (!isRunning && forward?.name === 'show-failure') forward.run();
-  const opensError = view.pane === 'evidence' && view.tab === 'message' && groups.some(({ key }) => query.groups.includes(key));
+  const opensError = view.pane === 'evidence' && groups.some(({ key }) => query.groups.includes(key));
   const namesError = groups.some(({ error }) => line.includes(error));
   const faults = [
     rate > limit && !(numbers.includes(rate) && numbers.includes(limit)) && 'omits the rate or the limit',

@@ -1,43 +1,48 @@
-// The incident drill's evidence tabs, its channel, and the harm that the picture marks.
+// The incident drill's evidence, its channel, and the harm that the picture marks.
 import type { Locator, Page } from '@playwright/test';
 import { words } from '../../../web/src/labs/incident/evidence/words.en.ts';
 import { formatMoney } from '../../../web/src/labs/incident/money.ts';
 import { faults } from '../axe.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { expect, testOf, turnTo } from '../lab.ts';
+import { openConsole } from '../quiz-player.ts';
 
 const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
 
 const action = (page: Page, name: string): Locator => page.locator(`[data-action=${name}]`);
 
-test('a click obtains a source once, and the arrow keys spend no time', async ({ page, opened }) => {
+test('a double click obtains one source, once, and the focus alone spends no time', async ({ page, opened }) => {
   await opened('expired-keys-1');
-  const [panel, tab] = [page.getByRole('tabpanel'), page.locator('#tab-provider')];
-  await page.locator('#tab-message').press('End');
-  await expect(panel).toContainText(words.provider.notRequested);
-  const box = await tab.boundingBox();
-  await tab.dblclick();
-  await expect(panel.locator('.time-bar p')).toHaveText([/\d\d:\d\d–\d\d:\d\d/, /account=main, to \d\d:\d\d/]);
-  await expect(panel.locator('dd')).toHaveText([/\d h, per account/, /\d (h|min)/]);
-  expect(await tab.boundingBox()).toEqual(box);
-  await page.locator('#tab-logs').click();
-  await expect(panel).toContainText('Idempotency-Key=');
+  const report = page.locator('[data-fact=report]');
+  for (const source of await page.locator('.unread').all()) await source.focus();
+  await expect(report).toHaveCount(0);
+  await action(page, 'request_report').dblclick();
+  await expect(report).toContainText(/main account, up to \d\d:\d\d/);
+  await expect(page).toHaveURL(/#2\.incident\.p\./);
+  await action(page, 'read_logs').click();
+  await expect(page.locator('.time-bar :is(.covered, .calls-label)')).toHaveText([/up to \d\d:\d\d/, /\d\d:\d\d–\d\d:\d\d/]);
+  await expect(page.locator('[data-fact=key]')).toContainText(/Sent .*\d (h|min) ago\. Keys are kept for \d+ h, per account/);
+  await expect(page.locator('.excerpt')).toContainText('Idempotency-Key=');
   await expect(page).toHaveURL(/#2\.incident\.p~l\./);
 });
 
 test('a wrong rollback is reported in the channel, and can be undone in version 2 only', async ({ page, opened }) => {
+  const deploys = page.locator('[data-open=deploys]');
   // No deploy is at fault in this drill.
   await opened('missing-row-1');
-  await page.locator('#tab-deploys').click();
+  await openConsole(page);
+  await action(page, 'read_deploys').click();
   await action(page, 'roll_back').first().dblclick();
   await expect(page.locator('.post').first()).toHaveAttribute('data-type', 'rollback_broke');
-  await expect(action(page, 'undo_rollback')).toBeFocused();
-  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/#2\.incident\.d~u-0\./);
+  await deploys.press('Enter');
+  await action(page, 'undo_rollback').press('Enter');
   await expect(page.locator('.post').first()).toHaveAttribute('data-type', 'failures_stopped');
+  await expect(deploys).toBeFocused();
 
   await turnTo(page, '1.incident.d~u-0..p.payments-7');
-  await page.locator('#tab-deploys').click();
-  await expect(page.getByRole('tabpanel')).toContainText(words.deploys.rolledBack);
+  await deploys.click();
+  await expect(page.getByRole('dialog')).toContainText(words.deploys.rolledBack);
   await expect(action(page, 'undo_rollback')).toHaveCount(0);
 });
 
@@ -47,7 +52,6 @@ test('a second bug is fixed by naming a currency, and any named fix asks for a c
   for (const isRight of [false, true]) {
     await opened(`${before}..p.payments-v2-2`);
     await page.locator('.lane').filter({ hasNotText: 'HELD' }).first().click();
-    await page.locator('#tab-message').click();
     await expect(action(page, 'fix_segment')).toHaveCount(0);
     await action(page, 'show-failure').click();
     const { currency } = JSON.parse(await page.getByRole('group', { name: words.message.body }).innerText());

@@ -1,7 +1,6 @@
 // What a drill shows after a redrive has failed, and what its debrief then says of this learner.
 import type { Page } from '@playwright/test';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
-import { words as evidenceWords } from '../../../web/src/labs/incident/evidence/words.en.ts';
 import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { faults } from '../axe.ts';
 import { referenceLink } from '../drill-reference.ts';
@@ -37,9 +36,7 @@ test('a redrive above the limit says so, in the task line, the message and the n
   await action(page, 'show-failure').click();
   await expect(page.locator('.redrive-error')).toHaveText(/^Failed in your redrive, at 18:\d\d: ReadTimeout$/);
   await expect(page.locator('.redrive-error')).toBeInViewport({ ratio: 1 });
-  await page.locator('#tab-provider').click();
-  await expect(page.getByRole('tabpanel')).toContainText(evidenceWords.provider.failedRate(100));
-  await expect(page.getByRole('tabpanel')).not.toContainText('recovered');
+  await expect(taskLine(page)).toContainText(words.failed.overLimit(40, 100, 20));
   await action(page, 'switch-pane').click();
   await expect(action(page, 'show-failure')).toHaveCount(0);
   await page.locator('[data-key="12231"] .lane').click();
@@ -118,8 +115,8 @@ test('a pass without a canary names that mistake before the general advice', asy
 
 test('each error in Deploys has its own rate', async ({ page, opened }) => {
   await opened('2.incident.l~d~u-1~u-0..p.first-incident-v2-1');
-  await page.locator('#tab-deploys').click();
-  await expect(page.getByRole('tabpanel').locator('p').first()).toHaveText(
+  await page.locator('[data-open=deploys]').click();
+  await expect(page.getByRole('dialog').locator('p').first()).toHaveText(
     /First KeyError: 'tax_id' at \d\d:\d\d\. No new failures with it\.Another error: UnknownSchemaVersion\. It continues: 1 a minute\./,
   );
 });
@@ -129,16 +126,8 @@ test('a rollback that was undone too late is named beside an earlier guess', asy
   await expect(page.locator('.other-causes li')).toContainText(['you rolled back customer-api']);
 });
 
-test('the first drill tells every answered group what the decisions are for, and a pass names finished work on hold', async ({
-  page,
-  opened,
-}) => {
+test('a pass names finished work on hold', async ({ page, opened }) => {
   const link = await referenceLink('first-incident-v2-1');
-  await opened('2.incident.l~d~u-0~k125..p.first-incident-v2-1');
-  for (const key of ['1251', '1252']) {
-    await page.locator(`[data-key="${key}"] .lane`).click();
-    await expect(taskLine(page)).toContainText(words.forward.purposes);
-  }
   await opened(link.replace('~a1252~z1252-0', '~h1252-3'));
   await expect(page.locator('.held-finished')).toHaveText(debriefWords.heldFinished(15));
   await expect(page.locator('.held-finished')).toBeInViewport({ ratio: 1 });
@@ -166,13 +155,14 @@ test('on a phone, a decision is never in view without its group', async ({ page,
   await page.setViewportSize(windows.phone);
   await opened('2.incident.l~d~a116~m116-1~e116-0~r116-3-3-1~w..p.missing-row-8374');
   await page.locator('.lane').first().click();
-  for (const tab of ['provider', 'message', 'logs']) {
-    await page.locator(`#tab-${tab}`).click();
+  for (const source of ['request_report', 'read_database']) {
+    await action(page, source).click();
     await page.locator('.card.evidence').evaluate((card) => card.scrollTo(0, card.scrollHeight));
     for (const part of [action(page, 'archive'), page.locator('.open-group .summary')]) await expect(part).toBeInViewport({ ratio: 0.99 });
   }
   await expectStopFits(page);
   expect(await faults(page)).toEqual([]);
-  await page.locator('#tab-deploys').click();
-  await expect(action(page, 'archive')).toHaveCount(0);
+  await page.locator('[data-open=deploys]').click();
+  await expect(page.locator('dialog:modal .deploys')).toBeVisible();
+  await expect(page.locator('dialog .decisions')).toHaveCount(0);
 });

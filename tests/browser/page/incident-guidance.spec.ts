@@ -43,16 +43,20 @@ test.describe('in Thai, on a phone', () => {
 
 test('after the right rollback, the hint leads through each wrong one', async ({ page, opened }) => {
   const [question, status] = [page.locator('.drill-question'), page.locator('#fix-status')];
-  const undo = (service: string) => page.locator('.deploys li', { hasText: service }).getByRole('button').click();
+  const undo = async (service: string) => {
+    await press(page, 'show-deploys');
+    await expect(status).toHaveText(evidenceWords.deploys.needsUndo);
+    await page.locator('.deploys li', { hasText: service }).getByRole('button').click();
+  };
   await opened(finalDrill('l~d~u-1~u-2~u-0'));
-  await press(page, 'show-deploys');
-  await expect(status).toHaveText(evidenceWords.deploys.needsUndo);
-  await expect(question).toHaveText(words.rollbacks.recheck);
+  await expect(page.locator('[data-forward]')).toHaveText(words.forward.showDeploys);
+  await expect(question).not.toContainText('orders-consumer');
   await press(page, 'hint');
   await expect(question).toHaveText(words.rollbacks.reported('orders-consumer'));
   await undo('orders-consumer');
   await expect(question).toHaveText(words.rollbacks.which);
   await undo('orders-config');
+  await page.locator('[data-open=deploys]').click();
   await expect(status).toHaveText(evidenceWords.deploys.nothingToFix);
 });
 

@@ -7,6 +7,7 @@ import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { faults } from '../axe.ts';
 import { closingMove } from '../drill-learners.ts';
 import { expect, speak, testOf, turnTo } from '../lab.ts';
+import { openConsole } from '../quiz-player.ts';
 import { windows } from '../stop-window.ts';
 
 const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
@@ -88,10 +89,13 @@ test('a failure says what a missing row meant for that group', async ({ page, op
   const evidence = page.locator('.overlooked');
   await opened(GUESSED_REST);
   const bar = page.locator('.scene .time-bar');
-  await expect(bar).toHaveText(/The report missed 22 calls after 17:22 \(account=main\)\s*Report: account=main, to 17:22/);
+  const edges = (part: string) => bar.locator(part).evaluate((it) => it.getBoundingClientRect().toJSON() as DOMRect);
+  await expect(bar).toHaveText(/Main account\s*Report, up to 17:22\s*Not covered\s*The report missed these 22 calls/);
+  expect((await edges('.calls')).left).toBeGreaterThanOrEqual((await edges('.covered')).right);
   await expect(evidence).toHaveCount(0);
   await opened('2.incident.l~p~a1163~m1163-1~e1163-0~r1163-30-20-1~w~c...missing-row-8374');
-  await expect(bar).toHaveText(/The report missed 30 calls to account=fallback\s*Report: account=main, to 17:40/);
+  await expect(bar).toHaveText(/Main account\s*Report, up to 17:40.*\s*Fallback account\s*Not covered\s*The report missed these 30 calls/);
+  await expect(bar.locator('.account:has(+ .track .calls)')).toHaveText('Fallback account');
   await expect(evidence).toHaveCount(0);
   await opened('2.incident.l~p~k1163~a1161~m1161-1~e1161-0~r1161-21-10-1~t3~a1162~z1162-0~a1252~z1252-0~h1253-0...missing-row-8374');
   await expect(evidence).toHaveText(`invoice.create: ${bases.report_had_no_row}`);
@@ -146,16 +150,16 @@ for (const [name, viewport] of Object.entries(windows)) {
 test('"Send the rest" highlights nothing, repeats the provider’s answer, and offers the lookup once', async ({ page, opened }) => {
   await opened('2.incident.l~p~a1163~m1163-1~e1163-0~r1163-3-3-1~t...missing-row-21');
   await action(page, 'send-rest').click();
-  await expect(page.locator('dialog .answer')).toHaveText('Provider: not in report');
+  await expect(page.locator('dialog .answer')).toHaveText('Report: no row');
   await expect(page.locator('dialog .primary')).toHaveCount(0);
   expect(await faults(page)).toEqual([]);
   await action(page, 'look-up-rest').click();
   await opened('2.incident.l~a116~m116-1~e116-0~r116-3-3-1~t...missing-row-21');
   await action(page, 'send-rest').click();
-  await expect(page.locator('dialog .answer')).toHaveText(`Provider: ${words.table.notAsked}`);
+  await expect(page.locator('dialog .answer')).toHaveText(`Report: ${words.table.notAsked}`);
   await opened('2.incident.l~p~k1163~a1161~m1161-1~e1161-0~r1161-3-3-1~t...missing-row-21');
   await action(page, 'send-rest').click();
-  await expect(page.locator('dialog .answer')).toHaveText('Provider: not_charged');
+  await expect(page.locator('dialog .answer')).toHaveText('Lookup: not_charged');
   await expect(page.locator('dialog :is(.primary, [data-action=look-up-rest])')).toHaveCount(0);
 });
 
@@ -178,6 +182,16 @@ test('a pass with a false claim says so in its verdict', async ({ page, opened }
   await expect(page.locator('.verdict + ul li')).toHaveText([/as “Safe to repeat”, but .* had no valid idempotency key.*did not happen/]);
 });
 
+test('a pass that archived under a wrong reason names that under its headline', async ({ page, opened }) => {
+  const [done, rest] = ['1252_1352_1462', '1251_1351_1461'];
+  // The finished work is archived as expired.
+  await opened(`2.incident.l~k0~a${done}~z${done}-3~a${rest}~m${rest}-1~e${rest}-0~r${rest}-99-20-1~t2...expired-keys-1`);
+  await expect(page.locator('.verdict.passed')).toHaveText(debriefWords.headlines.passedWith(1));
+  await expect(page.locator('.verdict + ul li')).toHaveText([
+    /you archived .*“expired”.*Instead, .*give the reason that the evidence shows/,
+  ]);
+});
+
 test('what a pass’s headline counts is under it', async ({ page, opened }) => {
   const groups = '1251_1313_1483';
   await opened(
@@ -190,31 +204,34 @@ test('what a pass’s headline counts is under it', async ({ page, opened }) => 
 
 test('the first exception keeps its name when its group has left the DLQ', async ({ page, opened }) => {
   await opened('2.incident.l~d~u-1~u-0~n-1~a141~z141-0...first-incident-v2-5');
-  await page.locator('#tab-deploys').click();
-  await expect(page.getByRole('tabpanel')).toContainText(evidenceWords.deploys.firstException('17:18', "KeyError: 'tax_id'"));
+  await page.locator('[data-open=deploys]').click();
+  await expect(page.getByRole('dialog')).toContainText(evidenceWords.deploys.firstException('17:18', "KeyError: 'tax_id'"));
 });
 
-test('a lookup’s rows are in view on a laptop, before the offer of the report', async ({ page, opened }) => {
+test('a lookup’s result and its rows are in view on a laptop, and the report is still offered', async ({ page, opened }) => {
   await page.setViewportSize(windows.laptop);
   await opened('2.incident.l~f...first-incident-v2-1');
   await page.locator('.group', { hasText: 'Timeout' }).getByRole('button').click();
-  await action(page, 'show-provider').click();
   await action(page, 'look-up').click();
-  await expect(page.getByRole('tabpanel').locator('tbody tr').first()).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-fact=lookup]')).toBeInViewport({ ratio: 1 });
   await expect(action(page, 'request_report')).toBeAttached();
+  await page.locator('[data-fact=lookup] [data-open=rows]').click();
+  await expect(page.locator('dialog tbody tr').first()).toBeInViewport({ ratio: 1 });
 });
 
 test('in Thai, only a refund is "withdrawn", and only the provider’s report has codes', async ({ page, opened }) => {
   await opened('2.incident.l~b~p...payments-v2-2');
   await speak(page, 'th');
   await page.locator('[data-key^="142"][data-key$="2"] .lane').first().click();
-  await page.locator('#tab-database').click();
-  for (const place of ['.group.open', '[role=tabpanel] tbody']) expect(await plainText(page, place)).toContain('ลูกค้าถอนคำขอคืนเงินแล้ว');
-  expect(await plainText(page, '[role=tabpanel] tbody')).not.toContain('cancelled');
+  await page.locator('[data-open=database]').click();
+  for (const place of ['.group.open', '[data-fact=database]', 'dialog tbody'])
+    expect(await plainText(page, place)).toContain('ลูกค้าถอนคำขอคืนเงินแล้ว');
+  expect(await plainText(page, 'dialog tbody')).not.toContain('cancelled');
   await opened('2.incident.l~p~h1163-0...missing-row-21');
   await speak(page, 'th');
-  await page.locator('#tab-provider').click();
-  expect(await plainText(page, '[role=tabpanel] tbody')).toContain('not_shipped');
+  await page.locator('[data-open=rows]').click();
+  expect(await plainText(page, 'dialog tbody')).toContain('not_shipped');
+  await page.keyboard.press('Escape');
   for (const name of ['redrive', 'hold', 'archive', 'more-options']) {
     await action(page, name).click();
     expect(await plainText(page, 'dialog')).not.toMatch(/shipped|parcel\.ship|card\.charge/);
@@ -227,6 +244,7 @@ test.describe('on a touch screen', () => {
 
   test('the decision under the last tap looks like the others', async ({ page, opened }) => {
     await opened('2.incident.l~p...missing-row-21');
+    await openConsole(page);
     const colors = (name: string) => action(page, name).evaluate((it) => [getComputedStyle(it).background, getComputedStyle(it).border]);
     await action(page, 'archive').hover();
     expect(await colors('archive')).toEqual(await colors('hold'));

@@ -6,6 +6,7 @@ import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';
 import { embed, hosts } from '../embedded-view.ts';
 import { expect, Lab, testOf } from '../lab.ts';
+import { openConsole } from '../quiz-player.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { open } from '../stored-links.ts';
 import { displayed } from '../words.ts';
@@ -24,6 +25,7 @@ test.use({ language: 'th', viewport: windows.phone });
 
 test('the story leaves with the first press, which is no step, and a resumed drill skips it', async ({ page, opened }) => {
   await opened('first-incident-v2-7');
+  await openConsole(page);
   await expect(page.locator('.brief')).toContainText(words.stopLimit(30));
   expect(await faults(page)).toEqual([]);
   await action(page, 'start').click();
@@ -52,17 +54,16 @@ test('a result is below the groups, and the panel announces it', async ({ page, 
 
 test('the report opens on its group’s name and on what it covers', async ({ page, opened }) => {
   await opened('2.incident.l..p.missing-row-7');
-  for (const name of ['show-provider', 'request_report']) await action(page, name).click();
+  for (const name of ['show-card', 'request_report']) await action(page, name).click();
   for (const part of ['.open-group', '.time-bar']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('.result')).toHaveCount(0);
 });
 
 test('the report shows at least five rows', async ({ page, opened }) => {
   await opened('2.incident.l..p.missing-row-7');
-  for (const name of ['show-provider', 'request_report']) await action(page, name).click();
-  await expect(page.locator('.evidence tbody tr').nth(4)).toBeInViewport({ ratio: 0.99 });
-  const [row, buttons] = [await page.locator('.evidence tbody tr').nth(4).boundingBox(), await action(page, 'redrive').boundingBox()];
-  expect(row && row.y + row.height).toBeLessThanOrEqual(buttons?.y ?? 0);
+  for (const name of ['show-card', 'request_report']) await action(page, name).click();
+  await page.locator('[data-open=rows]').click();
+  await expect(page.locator('dialog tbody tr').nth(4)).toBeInViewport({ ratio: 0.99 });
 });
 
 test('five groups of the final drill fit, with one selected', async ({ page, opened }) => {
@@ -74,8 +75,7 @@ test('five groups of the final drill fit, with one selected', async ({ page, ope
   for (const index of [0, 4]) await expect(page.locator('.lane').nth(index)).toBeInViewport({ ratio: 0.99 });
 });
 
-test('each group’s question follows its evidence, and a lookup settles a complaint', async ({ page, opened }) => {
-  const question = page.locator('dlq-panel .due');
+test('a complaint leads to its group’s card, and is not repeated after a lookup and a clean redrive', async ({ page, opened }) => {
   const lane = (answer: string) => page.locator('.group', { has: page.locator('.known', { hasText: answer }) }).last();
   const redrive = async () => {
     await action(page, 'redrive').click();
@@ -85,19 +85,18 @@ test('each group’s question follows its evidence, and a lookup settles a compl
   };
   const open = async (answer: string) => {
     await lane(answer).locator('.lane').click();
-    await expect(action(page, 'switch-pane')).not.toHaveClass('primary');
     await action(page, 'switch-pane').click();
   };
   await opened('2.incident.l~p..p.missing-row-7');
+  await openConsole(page);
   await new Lab(page, 'th').holdTime();
   await open(words.table.noRow);
-  await expect(question).toContainText(words.noRow.accountAndTime);
   await redrive();
   await action(page, 'wait').click();
   await action(page, 'show-evidence').click();
-  await expect(page.locator('#tab-provider')).toHaveAttribute('aria-selected', 'true');
+  await expect(page.locator('.open-group')).toContainText(words.table.noRow);
+  await expect(page.locator('.time-bar')).toBeInViewport({ ratio: 0.99 });
   await action(page, 'look-up').click();
-  await expect(question).toContainText(words.forward.choose);
   await expectStopFits(page);
   await open('ยังไม่ได้');
   await redrive();
@@ -139,7 +138,7 @@ for (const host of hosts) {
 }
 
 test('the lone claim is an unticked checkbox that Redrive requires, and the footer covers no setting', async ({ page, opened }) => {
-  for (const link of ['2.incident.l~f..p.payments-v2-7', '2.incident.l~p..p.agent-v2-7', '2.incident.l~p..p.missing-row-7']) {
+  for (const link of ['2.incident.l~f..p.payments-v2-7', '2.incident.l~p..p.agent-v2-7', '2.incident.p~l..p.missing-row-7']) {
     await opened(link);
     await action(page, 'redrive').click();
     await page.locator('dialog [value=none]').check();
@@ -155,6 +154,8 @@ test('every repair is in view, as are Wait and Close, and a failed attempt can b
   await open(page, 'incident.html#2.incident.l..p.first-incident-v2-7');
   await action(page, 'read-deploys').click();
   await expect(action(page, 'deploy_fix')).toBeInViewport({ ratio: 1 });
+  expect(await faults(page)).toEqual([]);
+  await action(page, 'close-sheet').click();
   await expect(action(page, 'wait')).toBeInViewport({ ratio: 1 });
   expect(await faults(page)).toEqual([]);
   for (const name of ['close-incident', 'confirm']) await action(page, name).click();

@@ -7,6 +7,7 @@ import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { DrillPlayer } from '../drill-player.ts';
 import { openRun, referenceLink } from '../drill-reference.ts';
 import { expect, Lab, testOf } from '../lab.ts';
+import { openConsole } from '../quiz-player.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 
 const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
@@ -15,16 +16,19 @@ const action = (page: Page, name: string) => page.locator(`[data-action=${name}]
 /** The most presses that a careful run may take, apart from opening More. */
 const PRESSES = { 'first-incident-v2-7': 17, 'missing-row-7': 18, 'expired-keys-7': 23, 'agent-v2-7': 19, 'payments-v2-7': 31 };
 
-/** The forward button, the button that answers in a tab, or the decisions. */
-const NEXT = '[data-forward], [data-action=deploy_fix], [data-action=fix_segment], .offer button, .decisions, .drill-row .primary';
+/** The next control is the first of these that is offered: the forward button, a decision or a named fix, or an unread source. */
+const NEXT = ['[data-forward]', '[data-action=fix_segment], .decisions, .drill-row .primary', '.unread'];
+/** The buttons that obtain a source or repair the consumer. */
+const SOURCE_OR_REPAIR = '.unread, [data-action=roll_back], [data-action=deploy_fix]';
 
 async function expectStepInView(page: Page): Promise<void> {
   if ((await page.locator('dialog[open], .verdict, .opening').count()) > 0) return;
   // The clock is paused, and the panes scroll in the next frame.
   await page.clock.runFor(20);
   await expect(page.locator('.clock time')).toBeInViewport({ ratio: 1 });
-  const forward = page.locator('[data-forward]');
-  await expect((await forward.count()) > 0 ? forward : page.locator(NEXT).first()).toBeInViewport({ ratio: 0.95 });
+  const offered = await Promise.all(NEXT.map((selector) => page.locator(selector).count()));
+  const next = NEXT[offered.findIndex(Boolean)] ?? NEXT.join();
+  await expect(page.locator(next).first()).toBeInViewport({ ratio: 0.95 });
   const { panel, overflow } = await page.evaluate(() => {
     const [picture, panel] = [document.querySelector('.picture'), document.querySelector('dlq-panel')];
     return { panel: panel?.clientHeight ?? 0, overflow: (picture?.scrollHeight ?? 0) - (picture?.clientHeight ?? 0) };
@@ -43,8 +47,11 @@ for (const [language, window] of [
     for (const [variant, presses] of Object.entries(PRESSES)) {
       test(`${variant} takes at most ${presses} presses, with the clock and the next control in view`, async ({ page, opened }) => {
         await opened(variant);
+        if (/^(first-incident|missing-row)/.test(variant)) await openConsole(page);
         await new Lab(page, language).holdTime();
         const player = new DrillPlayer(page, async (control: Locator) => {
+          for (const button of await control.and(page.locator(SOURCE_OR_REPAIR)).all())
+            await expect(button).toBeInViewport({ ratio: 0.95 });
           await control.click();
           await expectStepInView(page);
         });
@@ -93,7 +100,7 @@ base('every message is in the lane whose evidence lists it, and the trips accoun
 test.describe('on a laptop', () => {
   test.use({ viewport: windows.laptop });
 
-  test('lanes share one scale, shrink and then scroll, and the clock and the tabs stay in view', async ({ page, opened }) => {
+  test('lanes share one scale, shrink and then scroll, and the clock and the card stay in view', async ({ page, opened }) => {
     await opened('2.incident.b~p..p.payments-v2-2');
     await expect(page.locator('.group')).toHaveCount(7);
     await expect(page.locator('.group').last()).toBeInViewport({ ratio: 0.99 });
@@ -101,7 +108,7 @@ test.describe('on a laptop', () => {
     for (const option of await page.locator('dialog [type=checkbox]').all()) await option.check();
     await page.keyboard.press('Escape');
     await page.locator('.lane').last().click();
-    for (const part of ['.clock', '[role=tablist]', '.group.open']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+    for (const part of ['.clock', '.group-card', '.group.open']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     const lanes = await page
       .locator('.lane')
       .evaluateAll((all) =>
@@ -119,6 +126,7 @@ test.describe('on a laptop', () => {
 
   test('the brief leaves with the first press, the decisions come with a lane, and Goals has the rules', async ({ page, opened }) => {
     await opened('first-incident-v2-7');
+    await openConsole(page);
     await expect(page.locator('dlq-panel .brief')).toContainText(words.stopLimit(30));
     await expect(page.locator('.decisions')).toHaveCount(0);
     const place = await page.locator('[data-forward]').boundingBox();
@@ -149,7 +157,7 @@ test.describe('on a laptop', () => {
     const expectPlayed = (what: string) => expect.poll(() => played.jsonValue()).toContain(what);
     await action(page, 'wait').click();
     await expectPlayed('flight of 4 points');
-    await page.locator('#tab-provider').click();
+    await action(page, 'request_report').click();
     await expectPlayed('li');
     for (const name of ['more-options', 'redrive-all', 'confirm']) await action(page, name).click();
     await expectPlayed('flight of 3 points');

@@ -5,6 +5,7 @@ import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';
 import { expect, testOf, turnTo } from '../lab.ts';
+import { openConsole } from '../quiz-player.ts';
 import { windows } from '../stop-window.ts';
 
 const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
@@ -16,7 +17,7 @@ test('the provider has a question mark until a row or a lookup has answered', as
   const { executed, not_executed } = words.scene.answers;
   await opened('2.incident.l..p.missing-row-3');
   await expect(shown).toHaveText('?');
-  await page.locator('#tab-provider').click();
+  await page.locator('[data-action=request_report]').click();
   for (const [key, expected] of [
     ['1451', not_executed],
     ['1452', executed],
@@ -25,20 +26,24 @@ test('the provider has a question mark until a row or a lookup has answered', as
     await openLane(page, key);
     await expect(shown).toHaveText(expected);
   }
-  await expect(page.locator('.provider .unseen')).toHaveText(`${words.table.provider}: ${words.table.noRow}`);
+  await expect(page.locator('.provider .unseen')).toHaveText(`Report: ${words.table.noRow}`);
   await page.locator('[data-action=look-up]').click();
   await expect(shown).toHaveText(not_executed);
   expect(await faults(page)).toEqual([]);
 });
 
-test('harm is drawn once support has posted it, with its count', async ({ page, opened }) => {
+test('harm is drawn only once support has posted it, with its count', async ({ page, opened }) => {
   const link = (steps: string) => `2.incident.l~p~a1363~m1363-1~e1363-0~r1363-20-20-1~${steps}..p.missing-row-2`;
   const harms = page.locator('.provider .harms b');
   await opened(link('t2'));
+  // The duplicates have happened, but nobody has reported them yet.
+  expect((await openRun(link('t2~c'))).screen({}).screen.debrief?.score.tally.duplicated).toBeGreaterThan(0);
+  await expect(page.locator('.post.complaint')).toHaveCount(0);
   await expect(page.locator('.provider .cast')).not.toHaveAttribute('data-harmed');
   await expect(harms).toHaveCount(0);
   const { debrief } = (await openRun(link('t3~c'))).screen({}).screen;
   await turnTo(page, link('t3'));
+  await expect(page.locator('.post.complaint')).toBeVisible();
   await expect(page.locator('.provider .cast')).toHaveAttribute('data-harmed');
   await expect(harms).toHaveText([words.scene.harms.duplicated(debrief?.score.tally.duplicated ?? 0)]);
   await turnTo(page, link('t3~a1163~z1163-0~t2'));
@@ -70,28 +75,32 @@ for (const size of [windows.phone, { width: 360, height: 560 }, { width: 320, he
 
 test('the time bar puts the failures before or after the cutoff, as their times are', async ({ page, opened }) => {
   await opened('2.incident.l~p..p.missing-row-3');
-  await page.locator('#tab-provider').click();
+  await openConsole(page);
   const edges = (part: string) => page.locator(`.time-bar ${part}`).evaluate((it) => it.getBoundingClientRect().toJSON() as DOMRect);
   await openLane(page, '1451');
-  const cutoff = (await edges('.report')).right;
+  const cutoff = (await edges('.covered')).right;
   expect((await edges('.calls')).right).toBeLessThanOrEqual(cutoff + 1);
   await openLane(page, '1363');
   await expect(page.locator('.calls-label')).toContainText('17:19–17:38');
   expect((await edges('.calls')).left).toBeGreaterThan(cutoff);
-  expect((await edges('.report')).right).toBe(cutoff);
+  expect((await edges('.covered')).right).toBe(cutoff);
 });
 
-test('groups that only the log tells apart have the same provider and the same time bar', async ({ page, opened }) => {
-  // A group without a row, for each period of failures and each account. The report ends at the alert in all of them.
+test('groups that only the log tells apart have the same provider and report, and their calls differ only in their lane', async ({
+  page,
+  opened,
+}) => {
+  // A group without a row, for each message type, period of failures and account. The report ends at the alert in all of them.
   const found = new Map<string, Record<string, { link: string; key: string }>>();
   for (let seed = 1; seed <= 80; seed++) {
-    const link = `2.incident.l~p..p.missing-row-${seed}`;
+    // With the report read first, the link opens in the console.
+    const link = `2.incident.p~l..p.missing-row-${seed}`;
     const run = await openRun(link);
-    const { groups, provider } = run.screen({}).screen;
-    for (const { key } of groups.filter((group) => group.provider === 'no_row' && provider.report_cutoff === '17:40')) {
+    const { groups, provider, types } = run.screen({}).screen;
+    for (const { key, kind } of groups.filter((group) => group.provider === 'no_row' && provider.report_cutoff === '17:40')) {
       const { first_failure, last_failure, log } = run.screen({ groups: [key] }).screen.selection ?? {};
       const account = log?.some(({ text }) => text.includes('account=fallback')) ? 'fallback' : 'main';
-      const period = `${first_failure} ${last_failure}`;
+      const period = `${types[kind]} ${first_failure} ${last_failure}`;
       found.set(period, { ...found.get(period), [account]: { link, key } });
     }
   }
@@ -99,14 +108,17 @@ test('groups that only the log tells apart have the same provider and the same t
   expect(twins.length).toBeGreaterThan(2);
   await opened('missing-row-1');
   for (const pair of twins) {
-    const pictures = [];
+    const [pictures, lanes] = [[] as string[][], new Set<string>()];
     for (const { link, key } of pair) {
       await turnTo(page, link);
       await openLane(page, key);
-      await page.locator('#tab-provider').click();
-      pictures.push([await markup(page, '.road'), await markup(page, '.time-bar')]);
+      pictures.push(
+        await Promise.all(['.road', '[data-fact=report]', '.covered', '.calls', '.calls-label'].map((part) => markup(page, part))),
+      );
+      lanes.add(await page.locator('.account:has(+ .track .calls)').innerText());
     }
     expect(pictures[0]).toEqual(pictures[1]);
+    expect(lanes).toEqual(new Set(['Main account', 'Fallback account']));
   }
 });
 

@@ -96,6 +96,10 @@ test('a complaint after a canary replaces "Send the rest" with the evidence', as
   for (const name of ['confirm', 'next-minute', 'send-rest']) await action(page, name).click();
   await expect(page.getByRole('dialog')).toContainText(/14 × .*503/);
   await action(page, 'wait-for-complaints').click();
+  // The group's card is open already, so only another group needs a button that leads there.
+  await expect(page.locator('dlq-panel .due')).toHaveText(words.forward.afterComplaint);
+  await expect(forward(page)).toHaveCount(0);
+  await page.locator('.group:not(.open) .lane').first().click();
   await expect(forward(page)).toHaveText(words.forward.showEvidence);
   await forward(page).click();
   await expect(page.locator('dlq-panel .due')).toHaveText(words.forward.afterComplaint);
@@ -153,7 +157,7 @@ test('the full drill asks whether the work is still wanted, until the database i
   await action(page, 'redrive').click();
   await expect(page.getByRole('dialog')).toContainText(words.redrive.stillWanted);
   await page.keyboard.press('Escape');
-  for (const name of ['show-database', 'read_database', 'redrive']) await action(page, name).click();
+  for (const name of ['read_database', 'redrive']) await action(page, name).click();
   await expect(page.getByRole('dialog')).not.toContainText(words.redrive.stillWanted);
 });
 

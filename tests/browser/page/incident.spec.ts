@@ -6,6 +6,7 @@ import { faults } from '../axe.ts';
 import { DrillPlayer, selectEveryGroup } from '../drill-player.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { expect, Lab, testOf, turnTo } from '../lab.ts';
+import { openConsole } from '../quiz-player.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { displayed } from '../words.ts';
 
@@ -54,9 +55,12 @@ for (const { name, variant, steps } of COSTLIEST) {
   });
 }
 
-for (const drill of ['first-incident-v2', 'missing-row', 'expired-keys', 'agent-v2', 'payments-v2']) {
+const QUIZ_DRILLS = ['first-incident-v2', 'missing-row'];
+
+for (const drill of [...QUIZ_DRILLS, 'expired-keys', 'agent-v2', 'payments-v2']) {
   test(`${drill} is passed by keyboard`, { tag: drill === 'payments-v2' ? '@gate' : [] }, async ({ page, opened }) => {
     await opened(`${drill}-1`);
+    if (QUIZ_DRILLS.includes(drill)) await openConsole(page);
     await holdTime(page);
     const passed = page.evaluate(
       () => new Promise((resolve) => addEventListener('dlq-lab-level-passed', (event) => resolve((event as CustomEvent).detail))),
@@ -70,8 +74,7 @@ for (const drill of ['first-incident-v2', 'missing-row', 'expired-keys', 'agent-
 test('a drill of version 1 earns its code, with a reload in the middle', async ({ page, opened }) => {
   await page.clock.install();
   await opened('first-incident-1');
-  for (const name of ['read-logs', 'read-deploys', 'deploy_fix']) await press(action(page, name));
-  for (const tab of ['database', 'provider']) await press(page.locator(`#tab-${tab}`));
+  for (const name of ['read-logs', 'read-deploys', 'deploy_fix', 'read_database', 'request_report']) await press(action(page, name));
   await expect(clock(page)).toHaveText('18:00');
 
   await test.step('a reload resumes, and an earlier address is no undo', async () => {
@@ -81,7 +84,7 @@ test('a drill of version 1 earns its code, with a reload in the middle', async (
     await expect(clock(page)).toHaveText('18:00');
   });
 
-  await press(page.getByRole('button', { name: /Provider: charged/ }));
+  await press(page.getByRole('button', { name: /Report: charged/ }));
   await press(action(page, 'archive'));
   await expect(action(page, 'confirm')).toHaveAccessibleDescription(words.needsReason);
   expect(await faults(page)).toEqual([]);
@@ -130,8 +133,9 @@ test('the dialogs have no default answer, and gate 4 waits for one', async ({ pa
 test('forward leads to the deploys until the cause is fixed, and the hint and the log explain a missing row', async ({ page, opened }) => {
   await opened('payments-v2-7');
   for (const name of ['read-logs', 'read-deploys']) await action(page, name).click();
-  await expect(due(page)).toHaveText(words.forward.fix);
-  for (const tab of ['database', 'provider']) await page.locator(`#tab-${tab}`).click();
+  await action(page, 'close-sheet').click();
+  await expect(page.locator('[data-forward]')).toHaveText(words.forward.showDeploys);
+  for (const name of ['read_database', 'request_report']) await action(page, name).click();
   for (const name of ['show-deploys', 'deploy_fix']) await action(page, name).click();
   await expect(due(page)).toHaveText(words.forward.whatNow);
   await action(page, 'hint').click();
@@ -140,12 +144,13 @@ test('forward leads to the deploys until the cause is fixed, and the hint and th
     .locator('.group', { hasText: /timeout/i })
     .first()
     .click();
-  await page.locator('#tab-logs').click();
+  await page.locator('[data-open=log]').click();
   await expect(page.locator('.token').first()).toContainText(/account=\w+: our/);
 });
 
 test('the stop limit is shown until it is met, and a complaint pauses the redrive', async ({ page, opened }) => {
   await opened('first-incident-v2-1');
+  await openConsole(page);
   await holdTime(page);
   await expect(page.locator('.brief')).toContainText(words.stopLimit(30));
   await expect(page.locator('.clock .limit')).toHaveText(words.stopWithin(30));
@@ -177,7 +182,7 @@ test('a redrive stays in view at every width and pauses at its first failure, an
 
   await test.step('one tap leads from a group to its evidence, and one back', async () => {
     await rows.last().locator('.lane').click();
-    await expect(page.getByRole('tablist')).toBeInViewport({ ratio: 1 });
+    for (const part of ['.open-group', '.attempt']) await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
     // Hovering fails if anything covers it.
     await clock(page).hover();
     expect(await dockLayout()).toEqual(layout);
@@ -221,6 +226,7 @@ test('a redrive stays in view at every width and pauses at its first failure, an
 
 test('the groups and the evidence have headings', async ({ page, opened }) => {
   await opened('first-incident-v2-1');
+  await openConsole(page);
   await expect(page.locator('.drill h3')).toHaveText([words.table.title, words.panes.evidence]);
 });
 

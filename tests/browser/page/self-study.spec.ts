@@ -3,9 +3,10 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { exerciseSets } from '../../../web/src/site/registry.ts';
 import { referenceLink } from '../drill-reference.ts';
-import { embed, hosts } from '../embedded-view.ts';
-import { feedback, forward, stored } from '../exercise.ts';
+import { type Attributes, embed, hosts } from '../embedded-view.ts';
+import { feedback, forward } from '../exercise.ts';
 import { expect, openLabMenu, test, turnTo, whole } from '../lab.ts';
+import { answer, failQuiz, openConsole, passQuiz } from '../quiz-player.ts';
 import { solvers } from '../solvers/linked.ts';
 import { labWords } from '../words.ts';
 
@@ -74,8 +75,20 @@ for (const language of ['en', 'th'] as const) {
       });
     }
 
+    test('self-study: a failed quiz, its practice run and a pass say nothing about marks', async ({ page }) => {
+      await page.goto(`./embed.html?lab=incident-v2&lang=${language}&self-study#first-incident-v2-7`);
+      await failQuiz(page);
+      await expectNone(page);
+      await answer(page, ['retry']);
+      await turnTo(page, 'first-incident-v2-7');
+      await expectNone(page);
+      await passQuiz(page);
+      await expectNoneOnlyInSelfStudy(page);
+    });
+
     test('self-study: a failed drill and its replay say nothing about marks', async ({ page }) => {
       await page.goto(`./embed.html?lab=incident-v2&lang=${language}&self-study#first-incident-v2-7`);
+      await openConsole(page);
       await press(page, 'start', 'more-options', 'redrive-all', 'confirm', 'wait');
       await page.locator('[data-action=close-incident]').first().press('Enter');
       await press(page, 'confirm', 'full-debrief');
@@ -139,17 +152,23 @@ test('self-study: every nested lab follows the attribute', async ({ page }) => {
   }
 });
 
-test('self-study: a pass is stored and reported with its code, as without the attribute', async ({ page }) => {
-  const passes = [];
-  for (const attributes of [{}, { 'self-study': '' }] as Record<string, string>[]) {
-    await embed(page, 'element', { lab: 'levels', level: 'first-contact', compact: '', ...attributes });
-    const passed = page.evaluate(
-      () => new Promise((resolve) => addEventListener('dlq-lab-level-passed', (event) => resolve((event as CustomEvent).detail))),
-    );
-    await press(page, 'receive_cycle');
-    passes.push([await passed, await stored(page)]);
-    await page.evaluate(() => [localStorage.clear(), sessionStorage.clear()]);
-  }
-  expect(passes[0]?.[1]).toContain('dlq1.first-contact.');
-  expect(passes[1]).toEqual(passes[0]);
-});
+for (const { exercise, attributes, solve } of [
+  { exercise: 'first-contact', attributes: { lab: 'levels', level: 'first-contact' }, solve: (page: Page) => press(page, 'receive_cycle') },
+  { exercise: 'missing-row', attributes: { lab: 'incident-v2', start: 'missing-row-7' }, solve: (page: Page) => passQuiz(page) },
+] as { exercise: string; attributes: Attributes; solve(page: Page): Promise<unknown> }[]) {
+  test(`self-study: a pass of ${exercise} is stored and reported with its code, as without the attribute`, async ({ page }) => {
+    const passes = [];
+    for (const mode of [{}, { 'self-study': '' }] as Attributes[]) {
+      await embed(page, 'element', { ...attributes, compact: '', ...mode });
+      const passed = page.evaluate(
+        () => new Promise((resolve) => addEventListener('dlq-lab-level-passed', (event) => resolve((event as CustomEvent).detail))),
+      );
+      await solve(page);
+      passes.push([await passed, await page.evaluate((key) => localStorage.getItem(key), `dlq-lab-${attributes['lab']}`)]);
+      await page.evaluate(() => [localStorage.clear(), sessionStorage.clear()]);
+    }
+    const code = expect.stringContaining(`dlq1.${exercise}.`);
+    expect(passes[0]).toEqual([expect.objectContaining({ code }), code]);
+    expect(passes[1]).toEqual(passes[0]);
+  });
+}

@@ -9,10 +9,12 @@ import { type LabName, order } from '../../../web/src/site/structure.ts';
 import { allGroups } from '../../../web/src/site/teach/gallery/entries.ts';
 import { type Embed, embedSnippet } from '../../../web/src/ui/embed/snippet.ts';
 import { words } from '../../../web/src/ui/embed/words.en.ts';
+import { leaveBrief } from '../drill-player.ts';
 import { built, type Elsewhere, expect, page as hostPage, siteFolder, test } from '../elsewhere.ts';
 import { codeField, forward, solveFirstContact } from '../exercise.ts';
 import { openGallery, skipPreviews, snippetOf } from '../gallery.ts';
 import { openLabMenu, whole } from '../lab.ts';
+import { answer, failQuiz, openConsole } from '../quiz-player.ts';
 
 const read = (file: string) => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
 const filesIn = (page: string) => /copy (`dlq-lab.js`.*?) from/.exec(read(page))?.[1]?.match(/(?<=`)[\w./-]+(?=`)/g) ?? [];
@@ -127,7 +129,10 @@ test('each drill on a page resumes the variant that was started after a failure'
     { lab: 'incident', level: 'agent' },
   ];
   const host = await publish(elsewhere, ...drills.map((drill) => snippet(drill)));
+  const [quiz, ...consoles] = drills.map((_, index) => page.locator('dlq-lab').nth(index)) as [Locator, ...Locator[]];
   const variants = async () => {
+    // Only the console shows the variant's number.
+    await openConsole(quiz);
     const found = [];
     for (const lab of await page.locator('dlq-lab').all()) {
       for (const start of await lab.locator('[data-action=start]').all()) await start.press('Enter');
@@ -139,7 +144,11 @@ test('each drill on a page resumes the variant that was started after a failure'
   };
   await open(page, host);
   const failed = await variants();
-  for (const lab of await page.locator('dlq-lab').all()) {
+  await open(page, host);
+  await failQuiz(quiz);
+  await answer(quiz, ['retry']);
+  for (const lab of consoles) {
+    await leaveBrief(lab);
     for (const control of ['[data-action=close-incident]', '[data-action=confirm]']) await lab.locator(control).press('Enter');
     await lab.getByRole('button', { name: debrief.newVariant }).press('Enter');
   }

@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { forward } from '../exercise.ts';
 import { expect, moving, test, whole } from '../lab.ts';
+import { openConsole } from '../quiz-player.ts';
 import { windows } from '../stop-window.ts';
 
 interface Heard {
@@ -86,9 +87,11 @@ test('the cases say the result, the task and a renamed button once each', async 
 
 test('a drill leads the focus to the deploys and into a dialog, and says its verdict after that has closed', async ({ page }) => {
   await open(page, 'incident.html#first-incident-v2-7');
+  await openConsole(page);
   await expectSaid(forward(page), /logs/, /What changed/, /^List the deploys/);
   await expectSaid(forward(page), /^Listed the deploys/, /Does any deploy explain/);
-  await expect(page.getByRole('tabpanel')).toBeFocused();
+  await expect(page.getByRole('dialog', { name: 'Deploys' })).toBeFocused();
+  await page.keyboard.press('Escape');
   await page.locator('[data-action=close-incident]').press('Enter');
   await expect(page.getByRole('dialog', { name: 'Close the incident?' })).toBeFocused();
   await expectSaid(page.locator('[data-action=confirm]'), /^Not passed/);
@@ -102,19 +105,15 @@ test('the review’s next question is described at the focus', async ({ page }) 
   await expect(page.locator('.review h2:focus')).toHaveAccessibleDescription(`${story} ${question}`);
 });
 
-test('forced colours keep the drill’s selected group and tab, and the storm’s legend', async ({ page }) => {
+test('forced colours keep the drill’s selected group, and the storm’s legend', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active', reducedMotion: 'reduce' });
   const styles = (selector: string, property: string) =>
     page.locator(selector).evaluateAll((all, name) => all.map((it) => getComputedStyle(it).getPropertyValue(name)), property);
   await open(page, 'incident.html#first-incident-v2-7');
-  for (const [selected, others] of [
-    ['.group.open', '.group:not(.open)'],
-    ['[role=tab][aria-selected=true]', '[role=tab][aria-selected=false]'],
-  ] as const) {
-    const [own] = await styles(selected, 'border-bottom-color');
-    expect(own).toBeDefined();
-    expect(await styles(others, 'border-bottom-color')).not.toContain(own);
-  }
+  await openConsole(page);
+  const [own] = await styles('.group.open', 'border-bottom-color');
+  expect(own).toBeDefined();
+  expect(await styles('.group:not(.open)', 'border-bottom-color')).not.toContain(own);
   await open(page, 'flow.html#retry-storm');
   expect(new Set(await styles('.key i[data-tone]', 'background-color')).size).toBe(2);
 });

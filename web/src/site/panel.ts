@@ -128,7 +128,13 @@ export class Panel extends LitElement {
     const { dock, column, heading, intro, setup, resume, takeaway } = this;
     if (!dock) return nothing;
     const opening = [intro ? html`<p class="intro">${intro}</p>` : nothing, setup ? spokenLine('setup', setup) : nothing];
-    const controls = dock.controls && { ...withResume(dock.controls, resume), undo: undefined, reset: undefined, share: undefined };
+    const controls = dock.controls && {
+      ...withResume(dock.controls, resume),
+      undo: undefined,
+      reset: undefined,
+      share: undefined,
+      extra: undefined,
+    };
     // The bar and the picture have the headings that a screen reader lists.
     const header = dock.header ?? (column ? html`<p class="story-title" aria-hidden="true">${heading}</p>` : nothing);
     return dockTemplate({ ...dock, header, controls }, opening, column ? { takeaway } : undefined);

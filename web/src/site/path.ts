@@ -29,9 +29,9 @@ export interface Stop extends Place {
 export const path: Record<PartId, Stop[]> = {
   dlq: [
     { id: 'lifecycle', page: 'lifecycle', minutes: 11 },
-    { id: 'first-incident-v2', page: 'incident', entries: ['first-incident-v2'], minutes: 8 },
+    { id: 'first-incident-v2', page: 'incident', entries: ['first-incident-v2'], minutes: 5 },
     { id: 'lesson', page: 'lesson', minutes: 6 },
-    { id: 'missing-row', page: 'incident', entries: ['missing-row'], minutes: 8 },
+    { id: 'missing-row', page: 'incident', entries: ['missing-row'], minutes: 5 },
   ],
   idempotency: [
     { id: 'refund', page: 'refund', minutes: 3, decisions: ['refund'] },

@@ -70,9 +70,9 @@ export function stopBar(site: SiteContext, { position, title, menu, dock, langua
   const entry = isHome && menu ? (menu.entries.find(({ id }) => id === menu.current)?.title ?? text.picker.custom) : undefined;
   // The main lab's bar shows only a case's number.
   const name = entry?.split(/(?=: )/).map((part) => html`<span>${part}</span>`) ?? stop?.title ?? (position && title ? title : 'DLQ Lab');
-  const { undo, reset, share } = dock?.controls ?? {};
+  const { undo, reset, share, extra } = dock?.controls ?? {};
   const standard = html`${toggle('more', words.more)}
-    <div class="sheet standard" role="group" aria-label=${words.more} @keydown=${dock?.onKey}>${standardButtons({ undo, reset, share }, text)}</div>`;
+    <div class="sheet standard" role="group" aria-label=${words.more} @keydown=${dock?.onKey}>${standardButtons({ undo, reset, share, extra }, text)}</div>`;
   return html`<div class="site-menu">${toggle('menu', words.menu)}<div class="sheet">${sections}${isHome ? stop?.chapter : nothing}${position?.links}${theme}</div></div>
     <a class="brand" href=${site.href('lifecycle')}>${brand}</a>
     ${isHome ? sections : nothing}
@@ -81,6 +81,6 @@ export function stopBar(site: SiteContext, { position, title, menu, dock, langua
       ${menu && menu.entries.length > 1 ? [icon(ICONS.open), picker(menu, text)] : nothing}
     </div>
     ${isHome ? nothing : stop?.chapter}
-    <div class="run-menu">${undo || reset || share ? standard : nothing}</div>
+    <div class="run-menu">${undo || reset || share || extra ? standard : nothing}</div>
     ${language}`;
 }

@@ -1,7 +1,8 @@
 //! The incident drill: the learner is on call for a dead-letter queue, and each message's side effect is hidden.
 //!
 //! A [`Variant`] is a drill and a seed. A [`Run`] plays it one [`Action`] at a time, shows a [`Screen`] after each, and ends
-//! with a [`Debrief`]. Its link records each action as one or more [`Step`]s.
+//! with a [`Debrief`]. Its link records each action as one or more [`Step`]s. The two drills of chapter 1 can also be
+//! played as a [`Quiz`].
 //!
 //! ```
 //! use incident::{Action, Run, Strategy};
@@ -27,6 +28,7 @@ mod generate;
 mod play;
 mod show;
 mod grade;
+mod quiz;
 
 mod version_1;
 
@@ -34,7 +36,7 @@ mod version_1;
 mod tests;
 
 pub use generate::design::Complication;
-pub use generate::scenario::Status;
+pub use generate::scenario::{Failure, Status};
 pub use generate::variant::{DRILLS, DrillId, VERSION_1_DRILLS, Variant};
 pub use grade::advice::Advice;
 pub use grade::conduct::Remark;
@@ -50,6 +52,11 @@ pub use play::group::{GroupKey, Split};
 pub use play::run::Run;
 pub use play::step::{Effect, Step};
 pub use play::world::Place;
+pub use quiz::answer::QuizAnswer;
+pub use quiz::history::Quiz;
+pub use quiz::question::{QuizQuestion, Subject};
+pub use quiz::verdict::{Clue, Grade, QuizVerdict};
+pub use show::card::{Calls, CardAttempt, CardReport, Findings, GroupCard, PlannedWrite, WriteState};
 pub use show::channel::{Post, Topic};
 pub use show::console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};
 pub use show::export::{TriageExport, TriageFile, TriageFileKind};

@@ -9,4 +9,5 @@ mod secrecy;
 mod scenarios;
 mod rules;
 mod conduct;
+mod quiz;
 mod version_1;

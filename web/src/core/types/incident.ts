@@ -87,8 +87,58 @@ export type Brief = {
   default_rate: number;
 };
 
+/** When and how a group called the provider. */
+export type Calls = {
+  /** The time of the first call. */
+  first: string;
+  /** The time of the last. */
+  last: string;
+  /** The minutes since the first. */
+  age: number;
+  /** The account, if the logs name one. */
+  account: string | null;
+  /** Whether they carried an idempotency key. */
+  has_key: boolean;
+};
+
+/** An attempt as its log shows it. */
+export type CardAttempt = {
+  /** Where it failed. */
+  failure: Failure;
+  /** Its error. */
+  error: string;
+  /** The last lines of its log, shortened. */
+  lines: Array<string>;
+  /** An agent run's planned writes; empty if the message is one call. */
+  writes: Array<PlannedWrite>;
+  /** The group's latest calls to the provider; none if it made none. */
+  calls: Calls | null;
+};
+
+/** What the provider's report covers, and its rows for a group. */
+export type CardReport = {
+  /** The last minute that it covers. */
+  cutoff: string;
+  /** Otherwise it has rows only for executed calls. */
+  lists_failures: boolean;
+  /** The group's operations that have a row. */
+  rows: Findings;
+};
+
 /** What the learner states at gate 4 in order to redrive. */
 export type Claim = 'none' | 'safe_to_repeat';
+
+/** The fact on a card that decides its question. */
+export type Clue =
+  | 'exception'
+  | 'no_call'
+  | 'no_reply'
+  | 'listed_done'
+  | 'listed_not_done'
+  | 'covered'
+  | 'after_cutoff'
+  | 'other_account'
+  | 'lookup';
 
 /** Another strategy's result on the same variant. */
 export type Comparison = {
@@ -208,8 +258,6 @@ export type Debrief = {
   fates: Array<Fate>;
   /** The rows of the page's table, which add up to the screen's counts. */
   message_rows: Array<MessageRow>;
-  /** The operations that had taken effect, but have no row in the provider's report. */
-  unreported: number;
   /** The calls that the report does not cover, if there are any. */
   report_gap: ReportGap | null;
   /** Where the operations that are still waiting are. */
@@ -295,6 +343,9 @@ export type Entry = {
   /** What happened. */
   event: TimelineEvent;
 };
+
+/** Where an attempt failed. */
+export type Failure = 'before_call' | 'timeout' | 'after_call';
 
 /** Something that the learner did, or left too long. */
 export type FailureCause = { type: 'delay' } & Delay | Mistake;
@@ -384,6 +435,14 @@ export type FindingKind =
   | 'wrong_label'
   | 'wrong_claim';
 
+/** How many of a group's operations a source has answered for. */
+export type Findings = {
+  /** The provider executed these. */
+  executed: number;
+  /** It did not execute these. */
+  not_executed: number;
+};
+
 /** How many selected messages one gate refuses. */
 export type GateCount = {
   /** The gate. */
@@ -391,6 +450,9 @@ export type GateCount = {
   /** How many it refuses, whatever the other gates do. */
   refused: number;
 };
+
+/** How good an answer was. */
+export type Grade = 'right' | 'costly' | 'harmful';
 
 /** A row of the table: the messages that agree in every field that is grouped by. */
 export type Group = {
@@ -406,6 +468,8 @@ export type Group = {
   provider: ProviderAnswer | null;
   /** The provider's own word for that; empty if there is no answer or no row. */
   provider_text: string;
+  /** Whether a lookup has answered for all of it. Otherwise the provider's answer is from the report. */
+  is_looked_up: boolean;
   /** The status in our database, if it is grouped by and known. */
   database: Status | null;
   /** The database's own word for that, or empty. */
@@ -428,6 +492,20 @@ export type Group = {
   expired: number;
   /** The minutes until the next one expires, if that is soon. */
   expires_in: number | null;
+};
+
+/** What is known about one group. */
+export type GroupCard = {
+  /** The message type. */
+  message_type: string;
+  /** The group's size. */
+  messages: number;
+  /** The open message's latest attempt, once the learner has the logs. */
+  attempt: CardAttempt | null;
+  /** The provider's report, once the learner has it. */
+  report: CardReport | null;
+  /** What lookups have found, if there were any. */
+  lookup: Findings | null;
 };
 
 /** A filter on the messages in QUARANTINED and HELD. It has one digit per field, and 0 matches every value. */
@@ -538,6 +616,14 @@ export type Order = 'oldest' | 'random';
 /** Where a message is: one of the lifecycle's six states, or outside the diagram. */
 export type Place = 'unsent' | 'ready' | 'retry' | 'quarantined' | 'redriven' | 'succeeded' | 'held' | 'archived';
 
+/** One write in an agent's plan. */
+export type PlannedWrite = {
+  /** The tool. */
+  tool: string;
+  /** How far it got. */
+  state: WriteState;
+};
+
 /** A post in the incident channel. */
 export type Post = {
   /** The time of day. */
@@ -595,6 +681,71 @@ export type Query = {
   groups: Array<GroupKey>;
   /** Which selected message is open, from 0. */
   position: number;
+  /** Whether a quiz asks about its groups in an order that depends on the variant. */
+  is_shuffled: boolean;
+};
+
+/** A run as a list of questions. */
+export type Quiz = {
+  /** The next question; none once the incident is closed. */
+  question: QuizQuestion | null;
+  /** The latest answer. */
+  verdict: QuizVerdict | null;
+  /** The minutes that the right answers take, once the incident is closed. */
+  best_minutes: number | null;
+};
+
+/** An answer to a [`QuizQuestion`]. */
+export type QuizAnswer =
+  | { type: 'start' }
+  | { type: 'roll_back'; deploy: number }
+  | { type: 'redrive' }
+  | { type: 'archive' }
+  | { type: 'look_up' }
+  | { type: 'redrive_part'; is_executed: boolean };
+
+/** One question. */
+export type QuizQuestion = {
+  /** What it is about. */
+  subject: Subject;
+  /** The rows of the table that it is about. */
+  groups: Array<GroupKey>;
+  /** Every row, in the order in which they will be asked about. */
+  piles: Array<GroupKey>;
+  /** What is known about `groups`. */
+  card: GroupCard;
+  /** The answers that can be given. */
+  answers: Array<QuizAnswer>;
+  /** How long a lookup of the group would take. */
+  lookup_minutes: number;
+};
+
+/** An answer and its result. The counts are of messages. */
+export type QuizVerdict = {
+  /** The question as it was asked. */
+  question: QuizQuestion;
+  /** The learner's answer. */
+  answer: QuizAnswer;
+  /** How good it was. */
+  grade: Grade;
+  /** What decided the question. */
+  clue: Clue;
+  /** The right answer, if this one closed the incident. */
+  instead: QuizAnswer | null;
+  /** How long it took. */
+  minutes: number;
+  /** Redriven and consumed, duplicates included. */
+  succeeded: number;
+  /** Archived, lost work included. */
+  archived: number;
+  /** Took effect a second time. */
+  duplicated: number;
+  /** Archived without ever taking effect. */
+  lost: number;
+  /** Healthy, and dead-lettered because of a wrong rollback. */
+  broken: number;
+  /** The `type` of each [`Action`](crate::Action) that it stands for. */
+  actions: Array<string>;
 };
 
 /** The messages of the latest redrive that failed with an error. */
@@ -737,6 +888,10 @@ export type Screen = {
   groups: Array<Group>;
   /** The selected groups; none if the table is empty. Its gates assume the statements and the approval of a redrive. */
   selection: Selection | null;
+  /** What is known about them. */
+  card: GroupCard | null;
+  /** The same run as questions and answers, if it can be read so. */
+  quiz: Quiz | null;
   /** The rows of the table that its keys cover. The key of messages that arrived after a lookup also covers those that it answered. */
   selected_groups: Array<GroupKey>;
   /** When the open message failed in its redrive. Its error is then that redrive's. */
@@ -872,6 +1027,9 @@ export type Status = 'pending' | 'cancelled' | 'done_by_support' | 'completed';
 /** A way to handle any variant. */
 export type Strategy = 'redrive_everything' | 'hold_everything' | 'reference';
 
+/** What a question is about. */
+export type Subject = 'start' | 'cause' | 'group' | 'part';
+
 /** Dead-lettered operations by result. Each is counted once, in the first field that applies. */
 export type Tally = {
   /** Took effect more than once. */
@@ -983,3 +1141,6 @@ export const version1Drills = [
 ] as const;
 
 export type Version1Drill = (typeof version1Drills)[number];
+
+/** How far a planned write got. */
+export type WriteState = 'saved' | 'unanswered' | 'not_reached';

@@ -67,11 +67,15 @@ export function announcement(outcome: Outcome, isPlaying: boolean, context: Dril
   return { code: '', words: words.join(sentences), tone: hasFailures || hasComplaint ? 'held' : '' };
 }
 
-/** The open tab shows their result. */
-const SELF_EVIDENT: Action['type'][] = ['read_logs', 'read_deploys', 'read_database', 'request_report', ...DEPLOYS];
+/** The card or a sheet shows their result. */
+const SELF_EVIDENT: Action['type'][] = ['read_logs', 'read_deploys'];
+/** These can also split other groups, which only the story column has room to say. */
+const SPLITTING: Action['type'][] = ['read_database', 'request_report'];
 
 /** Whether to show the result as well as announce it. While a redrive runs, only a warning is shown. */
-export function needsWords(outcome: Outcome, { tone }: Announcement, { screen, view }: DrillContext): boolean {
+export function needsWords(outcome: Outcome, { tone }: Announcement, { screen, view, hasColumn }: DrillContext): boolean {
   if (screen.progress?.is_running) return tone === 'held';
-  return view.isResultNew && outcome.type !== 'opened' && !(outcome.type === 'acted' && SELF_EVIDENT.includes(outcome.action.type));
+  if (!view.isResultNew || outcome.type === 'opened') return false;
+  if (outcome.type !== 'acted') return true;
+  return SPLITTING.includes(outcome.action.type) ? hasColumn : !SELF_EVIDENT.includes(outcome.action.type);
 }

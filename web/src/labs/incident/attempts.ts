@@ -57,8 +57,13 @@ export class Attempts {
 
   /** The link to the drill's latest attempt that can still earn a completion code. */
   loadUnfinished(drill: DrillId): string | null {
-    const fields = [...keptTexts(this.#key).keys()].filter((name) => name.replace(/-\d+$/, '') === FIRST + drill);
-    return fields.map((name) => this.loadFirst(name.slice(FIRST.length))).findLast(Boolean) ?? null;
+    const links = this.#variantsOf(drill).map((name) => this.loadFirst(name));
+    return links.findLast(Boolean) ?? null;
+  }
+
+  /** Whether an attempt at another variant of this run's drill has ended. */
+  hasEndedAnother({ drill, variant }: Screen): boolean {
+    return this.#variantsOf(drill).some((name) => name !== `${drill}-${variant}` && this.#first(name)?.hasEnded);
   }
 
   /** Call it after opening a run and after each action. */
@@ -87,6 +92,12 @@ export class Attempts {
     let number = pick(1 + Math.floor(Math.random() * MAX_VARIANT));
     while (this.#first(`${drill}-${number}`)) number = pick(number + 1);
     return `${drill}-${number}`;
+  }
+
+  /** The names of those that were played here, oldest first. */
+  #variantsOf(drill: DrillId): string[] {
+    const fields = [...keptTexts(this.#key).keys()].filter((name) => name.replace(/-\d+$/, '') === FIRST + drill);
+    return fields.map((name) => name.slice(FIRST.length));
   }
 
   #first(variant: string): FirstAttempt | undefined {

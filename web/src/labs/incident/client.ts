@@ -3,7 +3,7 @@ import source from 'core:incident';
 import init, { DrillLab } from 'bindings/incident.js';
 import { compile } from '../../core/core.ts';
 import type { Row } from '../../core/types/exercises.ts';
-import type { Action, DrillView, Query, TriageExport } from '../../core/types/incident.ts';
+import type { Action, DrillView, Query, QuizAnswer, TriageExport } from '../../core/types/incident.ts';
 import type { Verifier } from '../../core/verifier.ts';
 
 /** One attempt at a variant. */
@@ -21,6 +21,11 @@ export class DrillRun {
   /** A refused action changes nothing, and the view says why. */
   act(action: Action, query: Partial<Query> = {}): DrillView {
     return this.#core.act(action, query) as DrillView;
+  }
+
+  /** Answers the next question of the screen's quiz. */
+  answer(answer: QuizAnswer, query: Partial<Query> = {}): DrillView {
+    return this.#core.answer(answer, query) as DrillView;
   }
 
   /** The number of a variant with other complications, from `seed` on. */

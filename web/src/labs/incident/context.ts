@@ -8,14 +8,17 @@ import type { IncidentWords } from './words.en.ts';
 /** A narrow screen shows one pane at a time. */
 export type Pane = 'groups' | 'evidence';
 
-export type Tab = 'message' | 'logs' | 'deploys' | 'database' | 'provider';
+/** The sheets that open from a card. */
+export type EvidenceName = 'message' | 'log' | 'rows' | 'database' | 'deploys';
+
+/** The dialogs that decide nothing about a group. */
+export type SheetName = EvidenceName | 'goals' | 'more';
 
 export type DialogName = 'redrive' | 'send_rest' | 'hold' | 'archive' | 'redrive_all' | 'close';
 
 /** What the learner is looking at, and has seen. None of it is part of the run. */
 export interface ViewState {
   pane: Pane;
-  tab: Tab;
   /** The learner has left the brief. */
   hasStarted: boolean;
   hasOpenedGroup: boolean;
@@ -29,11 +32,12 @@ export interface ViewState {
   /** How many messages were HELD when the learner last saw one that had failed again. */
   heldWhenRead: number;
   showsFullDebrief: boolean;
+  /** In a quiz, the learner has not left the latest answer's verdict. */
+  showsVerdict: boolean;
 }
 
 export const INITIAL_VIEW: ViewState = {
   pane: 'groups',
-  tab: 'message',
   hasStarted: false,
   hasOpenedGroup: false,
   isSelecting: false,
@@ -42,6 +46,7 @@ export const INITIAL_VIEW: ViewState = {
   isResultNew: true,
   heldWhenRead: 0,
   showsFullDebrief: false,
+  showsVerdict: false,
 };
 
 /** A full drill has about 300 messages, more ways to group them, and its task only on request. */
@@ -68,9 +73,11 @@ export const hasTimedOut = ({ error }: Screen['groups'][number]): boolean => err
 export const selectedGroups = ({ groups, selected_groups }: Screen): Screen['groups'] =>
   groups.filter(({ key }) => selected_groups.includes(key));
 
-/** The evidence tab that is on screen. */
-export const shownTab = ({ isNarrow, view }: DrillContext): Tab | undefined =>
-  !isNarrow || view.pane === 'evidence' ? view.tab : undefined;
+/** The group of {@link DrillContext.evidence}. */
+export const openGroupOf = (evidence: Screen): Screen['groups'][number] | undefined => selectedGroups(evidence)[0];
+
+/** The open group's card is on screen. */
+export const showsCard = ({ isNarrow, view }: DrillContext): boolean => !isNarrow || view.pane === 'evidence';
 
 /** Only the selected groups are undecided. */
 export function isLastDecision(screen: Screen): boolean {
@@ -87,7 +94,9 @@ export const redrivenGroups = ({ screen, lastRedrive }: DrillContext): Screen['g
 export interface DrillContext {
   /** Its selection is what a decision applies to: the checked groups, or else the open one. */
   screen: Screen;
-  /** Its one group is the open one, whose evidence is shown. */
+  /** The same, with only the open group selected. */
+  evidence: Screen;
+  /** Its one group is the open one, whose card is shown. */
   query: Query;
   checked: GroupKey[];
   /** With the size of a canary. Unknown after a reload. */
@@ -116,10 +125,10 @@ export interface DrillContext {
   /** Opens an address, as {@link resolveAddress} reads it. */
   open(address: string): void;
   /** Shows a pane. On a narrow screen, the focus moves to it. */
-  goTo(pane: Pane, tab?: Tab): void;
+  goTo(pane: Pane): void;
   setView(change: Partial<ViewState>): void;
   toggleHint(): void;
-  openDialog(name: DialogName | 'goals' | 'more'): void;
+  openDialog(name: DialogName | SheetName): void;
   /** Says why a control is unavailable. */
   explain(reason: string): void;
 }

@@ -7,14 +7,14 @@ import { dock } from '../../ui/shell/dock.ts';
 import { renamedRegion } from '../../ui/shell/renamed.ts';
 import { spoken } from '../../ui/shell/spoken.ts';
 import { latestPost, postStyles } from './channel/channel.ts';
-import { type DrillContext, hasKnownHarm, isFullDrill } from './context.ts';
+import { type DrillContext, hasKnownHarm, isFullDrill, isUntouched } from './context.ts';
 import { brief, goalStyles, showsBrief } from './goals.ts';
 import { decisionStyles, decisions, offersDecisions } from './group-actions.ts';
 import { holdWarningStyles, standingWarning } from './holds.ts';
 import { closeFailedLink, incidentLinks, linkStyles } from './links.ts';
 import { playbackActions, runningRedrive } from './playback.ts';
 import { redriveOffer } from './redrive-offer.ts';
-import { type DrillAction, nextStep, rowQuestions, taskLine } from './task-line.ts';
+import { type DrillAction, introduction, nextStep, rowQuestions, taskLine } from './task-line.ts';
 
 export const drillDockStyles = css`
   ${decisionStyles}
@@ -187,10 +187,12 @@ export function drillDock(context: DrillContext, { result, isResultShown, count,
   const { screen, hasColumn, isNarrow, isEmbedded, text, words } = context;
   const isBrief = showsBrief(context);
   const sentence = isBrief ? '' : taskLine(context);
-  // Beside the decisions, the question alone would not say that its answer is in the open tab.
+  // Beside the decisions, the question alone would not say that its answer is on the card.
   const where = isBrief || runningRedrive(context) ? undefined : nextStep(context).due;
   const isCrowded = isResultShown && hasKnownHarm(screen);
-  const hint = hasColumn && !isCrowded && (rowQuestions(context) || (where !== sentence && where));
+  // At the start, the column has the brief, and the empty card has the introduction.
+  const introduced = isUntouched(screen) ? '' : introduction(context);
+  const hint = hasColumn && !isCrowded && (introduced || rowQuestions(context) || (where !== sentence && where));
   const title = html`<p class="story-title" aria-hidden="true">${words.drills[screen.drill]}</p>`;
   const messages = html`<p class="drill-question ${sentence ? 'due' : ''} ${hasColumn && isResultShown ? 'with-result' : ''}" aria-live="polite">${sentence ? html`<span ${spoken(sentence)}>${withCast(sentence)}</span>` : nothing}</p>
     ${hint ? html`<p class="note" role="note">${withCast(hint)}</p>` : nothing}${hasColumn ? closeFailedLink(context) : nothing}`;

@@ -1,6 +1,6 @@
 // What the task line says, and where it leads, once redriven messages have failed again.
 import type { Screen } from '../../core/types/incident.ts';
-import { type DrillContext, shownTab } from './context.ts';
+import { type DrillContext, showsCard } from './context.ts';
 import { DECISIONS, DEPLOYS, hasFollowedRedrive } from './redrive-offer.ts';
 
 /** The latest redrive had failures, and the learner has neither deployed nor decided anything since. */
@@ -10,7 +10,7 @@ export const hasOpenFailure = (screen: Screen): boolean =>
 /** One of the latest redrive's failed messages is on screen. */
 export function showsFailure(context: DrillContext): boolean {
   const failures = context.screen.redrive_failures;
-  return Boolean(failures && shownTab(context) === 'message' && context.query.groups.includes(failures.group));
+  return Boolean(failures && showsCard(context) && context.query.groups.includes(failures.group));
 }
 
 export function hasUnreadFailure(context: DrillContext): boolean {

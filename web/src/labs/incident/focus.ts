@@ -8,6 +8,7 @@ const REFOCUS = '[data-refocus]';
 export class DrillFocus implements ReactiveController {
   readonly #host: LitElement;
   #focused: Element | null | undefined;
+  #wasOnCard = false;
   /** Runs after the next update. */
   #pending: (() => void) | undefined;
   #frame = 0;
@@ -19,6 +20,7 @@ export class DrillFocus implements ReactiveController {
 
   hostUpdate(): void {
     this.#focused = this.#host.shadowRoot?.activeElement;
+    this.#wasOnCard = Boolean(this.#focused?.closest('.group-card'));
   }
 
   hostUpdated(): void {
@@ -40,27 +42,28 @@ export class DrillFocus implements ReactiveController {
     });
   }
 
-  /** On a narrow screen, scrolls the evidence to the button that answers the task, or else back to the group's name. */
+  /** On a narrow screen, scrolls the card to the buttons that name a fix, or else back to the group's name. */
   #revealAnswer(): void {
     const card = this.#find('.narrow .evidence');
-    // A lookup's answer comes before the offer of the report, and stays in view.
-    const answer = card
-      ?.querySelector('dlq-incident-evidence')
-      ?.shadowRoot?.querySelector('.offer:not(:is(.block, .problem) ~ *), .action-row');
+    const answer = card?.querySelector('.named-fix');
     if (!answer) card?.scrollTo(0, 0);
     if (!card || !answer) return;
     const edge = card.querySelector('.selection-decisions')?.getBoundingClientRect().top ?? card.getBoundingClientRect().bottom;
     card.scrollTop += Math.max(0, answer.getBoundingClientRect().bottom - edge);
   }
 
-  /** Where both panes are in view, the focus stays, unless the answer is to be given in the evidence. */
-  showPane(pane: Pane, isAnswerThere: () => boolean): void {
+  /** Where both panes are in view, the focus stays. */
+  showPane(pane: Pane): void {
     this.reveal();
     this.#afterUpdate(() => {
-      if (pane === 'evidence' && isAnswerThere()) this.#find('dlq-incident-evidence')?.focus();
-      else if (!this.#find('.groups') || !this.#find('.evidence'))
-        (this.#find(pane === 'groups' ? '.group.open .lane' : '.evidence') ?? this.#find('.groups'))?.focus({ preventScroll: true });
+      if (this.#find('.groups') && this.#find('.evidence')) return;
+      (this.#find(pane === 'groups' ? '.group.open .lane' : '.evidence') ?? this.#find('.groups'))?.focus({ preventScroll: true });
     });
+  }
+
+  /** Starts at a quiz's card, which a screen reader then reads, and so that a repeated key press answers nothing. */
+  showQuestion(): void {
+    this.#afterUpdate(() => this.#find('.quiz-card, .verdict')?.focus({ preventScroll: true }));
   }
 
   /** Starts at the dialog itself, which a screen reader then reads, and so that a repeated key press confirms nothing. */
@@ -95,7 +98,13 @@ export class DrillFocus implements ReactiveController {
     this.#host.requestUpdate();
   }
 
+  /** A source's button is replaced by what it obtained, so the focus stays on its card. */
   #recover(): void {
+    const card = this.#wasOnCard ? this.#find('.evidence') : undefined;
+    if (card) {
+      card.focus({ preventScroll: true });
+      return;
+    }
     layoutOf(this.#host)?.focusPanel(REFOCUS);
     (this.#find(REFOCUS) ?? this.#find('.dock button'))?.focus({ preventScroll: true });
   }

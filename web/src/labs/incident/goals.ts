@@ -45,11 +45,11 @@ const practiceRule = ({ screen, words, selfStudy }: DrillContext): unknown =>
 
 export function brief(context: DrillContext): TemplateResult {
   const { screen, words, selfStudy } = context;
-  const grading = screen.is_practice ? words.practiceRule : `${words.brief.time}\n${words.brief.mark}`;
+  const grading = screen.is_practice ? words.practiceRule : words.brief.mark;
   return html`<section class="brief" aria-label=${words.task} tabindex="-1">
     <p>${withCast(words.setup[screen.drill])}</p>
     ${ruleList(context, words.brief.goals)}
-    <p class="note">${selfStudy ? words.brief.time : grading}</p>
+    ${selfStudy ? nothing : html`<p class="note">${grading}</p>`}
   </section>`;
 }
 

@@ -1,19 +1,24 @@
 // A group in words: its name, the evidence obtained so far, and its decision.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Group } from '../../core/types/incident.ts';
+import { cardTexts } from './card/words.en.ts';
 import type { DrillContext } from './context.ts';
 import { meaningOf } from './meaning.ts';
 import { spotsOf } from './scene/trips.ts';
 
 interface Column {
   field: keyof Group;
-  title: string;
+  /** The source of a group's value. */
+  title(group: Group): string;
   value(group: Group): string;
 }
 
 const providerColumn = ({ screen, language, words: { table } }: DrillContext): Column => ({
   field: 'provider',
-  title: screen.brief.can_resume ? table.lastWrite : table.provider,
+  title: ({ provider, is_looked_up }) => {
+    const source = cardTexts[language][provider && !is_looked_up ? 'report' : 'lookup'];
+    return screen.brief.can_resume ? `${source} ${cardTexts[language].lastWrite}` : source;
+  },
   value: (group) => meaningOf(group.provider_text, language) || (group.provider ? table.noRow : table.notAsked),
 });
 
@@ -23,9 +28,13 @@ function columns(context: DrillContext): Column[] {
   const { table } = context.words;
   const all: Column[] = [
     providerColumn(context),
-    { field: 'database', title: table.database, value: (group) => meaningOf(group.database_text, language, screen.types[group.kind]) },
-    { field: 'segment', title: screen.segment_field, value: (group) => group.segment ?? '' },
-    { field: 'is_repeat', title: table.operation, value: (group) => (group.is_repeat ? table.repeated : table.firstSeen) },
+    {
+      field: 'database',
+      title: () => cardTexts[language].database,
+      value: (group) => meaningOf(group.database_text, language, screen.types[group.kind]),
+    },
+    { field: 'segment', title: () => screen.segment_field, value: (group) => group.segment ?? '' },
+    { field: 'is_repeat', title: () => table.operation, value: (group) => (group.is_repeat ? table.repeated : table.firstSeen) },
   ];
   return all.filter(({ field }) => screen.groups.some((group) => group[field] !== null));
 }
@@ -46,18 +55,16 @@ function decision(group: Group, context: DrillContext): string {
   return decided.length > 0 ? [...decided, ...(undecided > 0 ? [table.undecided(undecided)] : [])].join(', ') : '';
 }
 
-function typeText(kind: number, { screen, words }: DrillContext): string {
-  const code = screen.types[kind] ?? '';
-  return words.typeNames[code] ?? words.meanings[code] ?? code;
-}
+export const typeText = (code: string, { words }: DrillContext): string => words.typeNames[code] ?? words.meanings[code] ?? code;
 
-export const typeName = (kind: number, context: DrillContext): TemplateResult => html`<b>${typeText(kind, context)}</b>`;
+export const typeName = (kind: number, context: DrillContext): TemplateResult =>
+  html`<b>${typeText(context.screen.types[kind] ?? '', context)}</b>`;
 
 /** Short enough for a button. The error tells a group from its messages that failed again. */
 export function nameGroups(groups: Group[], context: DrillContext): string {
   const [group] = groups;
   if (!group || groups.length > 1) return context.words.table.sameGroups(groups.length);
-  return `${typeText(group.kind, context)} · ${group.error.split(':')[0]}`;
+  return `${typeText(context.screen.types[group.kind] ?? '', context)} · ${group.error.split(':')[0]}`;
 }
 
 /** `isShort` leaves the type's code and the error's details to the evidence. */
@@ -65,9 +72,8 @@ export function groupSummary(group: Group, context: DrillContext, isShort = fals
   const { screen, words } = context;
   const { kind, error, expires_in, expired } = group;
   const shown = columns(context);
-  // The provider's answers say whose they are.
-  const fact = ({ field, title, value }: Column): TemplateResult =>
-    html` · <span class=${field === 'provider' ? 'unseen' : ''}>${title}: </span><b class="known">${value(group).replaceAll('_', ' ')}</b>`;
+  const fact = ({ title, value }: Column): TemplateResult =>
+    html` · ${title(group)}: <b class="known">${value(group).replaceAll('_', ' ')}</b>`;
   const decided = decision(group, context);
   const ttl = [expires_in && words.table.expiresIn(expires_in), expired && words.table.expired(expired)].filter(Boolean).join(', ');
   return html`<span class="summary">
@@ -78,7 +84,7 @@ export function groupSummary(group: Group, context: DrillContext, isShort = fals
   </span>`;
 }
 
-const describeFact = ({ title, value }: Column, group: Group): string => `${title}: ${value(group)}`;
+const describeFact = ({ title, value }: Column, group: Group): string => `${title(group)}: ${value(group)}`;
 
 /** A group, for where its lane is out of sight. */
 export function describeGroup(group: Group, context: DrillContext, omitted?: keyof Group): string {

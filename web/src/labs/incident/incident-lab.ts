@@ -3,13 +3,13 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import type { LabId } from '../../core/manifest.ts';
-import type { Action, Debrief, Entry, Screen } from '../../core/types/incident.ts';
+import type { Action, Debrief, Entry, QuizAnswer, Screen } from '../../core/types/incident.ts';
 import { HandIn, withHandIn } from '../../ui/exercise/hand-in.ts';
 import { isUnsaved } from '../../ui/exercise/level.ts';
 import { SetProgress } from '../../ui/exercise/set-progress.ts';
 import { tell } from '../../ui/lab.ts';
-import { type Control, controlBar, type LabAction } from '../../ui/shell/control-bar.ts';
-import { dock } from '../../ui/shell/dock.ts';
+import { Player } from '../../ui/picture/player.ts';
+import { type Control, type Controls, controlBar } from '../../ui/shell/control-bar.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
 import { LabShell } from '../../ui/shell/lab-shell.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
@@ -17,31 +17,38 @@ import { levelsTexts } from '../../ui/text/levels.ts';
 import { variantName } from './address.ts';
 import { announcement, DEPLOYS, needsWords, type Outcome } from './announcement.ts';
 import { Autoplay } from './autoplay.ts';
-import { type DialogName, type DrillContext, INITIAL_VIEW, isUntouched, type ViewState } from './context.ts';
+import { type DialogName, type DrillContext, INITIAL_VIEW, isUntouched, type SheetName, type ViewState } from './context.ts';
 import './debrief/debrief.ts';
-import { fateTable, otherCauses, summaryDockStyles, takeaway, verdictLine, verdictScene } from './debrief/summary.ts';
+import { debriefScreen } from './debrief/screen.ts';
+import { takeaway } from './debrief/summary.ts';
 import { debriefTexts } from './debrief/words.en.ts';
 import type { Choices } from './dialog-parts.ts';
 import { decisionDialog } from './dialogs.ts';
 import { drillDock } from './dock.ts';
+import { type Ending, type Exits, waysOn } from './ending.ts';
 import { showsFailure } from './failed-redrive.ts';
 import { DrillFocus } from './focus.ts';
 import { selectRedriven } from './group-actions.ts';
-import { links } from './links.ts';
+import { quizScreen } from './quiz/screen.ts';
 import { repeatableRate } from './redrive-offer.ts';
 import { HiddenLanes } from './scene/hidden-lanes.ts';
 import { SceneMotion } from './scene/motion.ts';
 import { Session } from './session.ts';
 import { type DrillSet, loadProgress, setOf, version1, version2 } from './sets.ts';
-import { sheet } from './sheets.ts';
+import { isSheet, sheet } from './sheets.ts';
 import { incidentStyles } from './styles.ts';
 import { nextStep } from './task-line.ts';
 import { DrillWidth } from './width.ts';
 import { incidentWords } from './words.en.ts';
 import { workspace } from './workspace.ts';
 
-/** The actions after which a narrow screen shows the picture: they move messages or decide about them. */
-const MOVES: Action['type'][] = ['redrive', 'send_rest', 'redrive_all', 'stop', 'hold', 'archive', 'look_up'];
+/** The actions after which a narrow screen shows the picture: they move messages, decide about them or change the consumer. */
+const MOVES: Action['type'][] = ['redrive', 'send_rest', 'redrive_all', 'stop', 'hold', 'archive', 'look_up', ...DEPLOYS];
+
+/** How long a quiz's answer plays before its verdict. Harm is reported only after its messages have succeeded. */
+const ANSWER_MILLISECONDS = { harmless: 1200, harmful: 2400 };
+
+const CONSOLE_ICON = 'M4 6h16M4 12h16M4 18h9';
 
 /** The manual gives the set `incident` a step event for each part of a decision. */
 const VERSION_1_STEPS: Partial<Record<Action['type'], string[]>> = {
@@ -62,7 +69,9 @@ export class IncidentLabElement extends LabShell {
   @property({ attribute: false }) learner: string | undefined;
 
   @state() private view = INITIAL_VIEW;
-  @state() private dialog: DialogName | 'goals' | 'more' | undefined;
+  @state() private dialog: DialogName | SheetName | undefined;
+  /** This variant stays in the console, also where its run could be shown as a quiz. */
+  @state() private consoleVariant = '';
   @state() private choices: Choices = {};
   @state() private outcome: Outcome = { type: 'opened' };
 
@@ -74,6 +83,7 @@ export class IncidentLabElement extends LabShell {
   readonly #hiddenLanes = new HiddenLanes(this);
   readonly #focus = new DrillFocus(this);
   readonly #motion = new SceneMotion(this, () => this.#session.view?.screen);
+  readonly #player = new Player(this);
   readonly #handIn = new HandIn(this);
   readonly #width = new DrillWidth(this);
   readonly #autoplay = new Autoplay(this, () => this.#act({ type: 'tick' }));
@@ -137,11 +147,19 @@ export class IncidentLabElement extends LabShell {
     else this.#showOpened();
   }
 
+  /** Opens another run from a button of this one, which then disappears. */
+  #leaveFor(address: string): void {
+    this.#open(address);
+    this.#focus.showStart();
+  }
+
   #showOpened(): void {
     const screen = this.#session.view?.screen;
     if (!screen) return;
     this.#autoplay.pause();
     this.#motion.reset();
+    this.#player.show([]);
+    if (!screen.quiz) this.consoleVariant = variantName(screen);
     this.view = { ...INITIAL_VIEW, isHintShown: this.view.isHintShown };
     this.dialog = undefined;
     this.choices = {};
@@ -184,6 +202,30 @@ export class IncidentLabElement extends LabShell {
     if (code) this.#completion.get(setOf(screen.drill))?.pass(screen.drill, code);
   }
 
+  #answer(answer: QuizAnswer): void {
+    this.#session.answer(answer);
+    const { screen, refusal, code } = this.#session.view ?? {};
+    const verdict = screen?.quiz?.verdict;
+    if (!verdict || refusal) return;
+    this.#announcements += 1;
+    this.#setView({ showsVerdict: true });
+    if (answer.type === 'start' || answer.type === 'look_up') this.#focus.showQuestion();
+    if (answer.type !== 'start') this.#player.play([ANSWER_MILLISECONDS[verdict.grade === 'harmful' ? 'harmful' : 'harmless']]);
+    this.setLink(screen.link);
+    for (const action of verdict.actions) tell.step(this, { answer: action, link: screen.link ?? '' });
+    if (code) this.#completion.get(setOf(screen.drill))?.pass(screen.drill, code);
+  }
+
+  #isInConsole(screen: Screen): boolean {
+    return !screen.quiz || this.consoleVariant === variantName(screen);
+  }
+
+  #openConsole(screen: Screen): void {
+    this.consoleVariant = variantName(screen);
+    this.#showOpened();
+    this.#focus.showStart();
+  }
+
   /** The group that failed again was open for the fix, and cannot be sent. */
   #selectForCanary(context: DrillContext): void {
     if (nextStep(context).forward?.name !== 'canary') return;
@@ -200,12 +242,10 @@ export class IncidentLabElement extends LabShell {
     if (!isWatched || !this.#autoplay.isPlaying) this.#focus.reveal();
     const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
     const failed = hasFailed && (redrive_failures?.group ?? groups.findLast((group) => group.has_failed_again)?.key);
-    if (!failed) return;
-    this.#session.look({ groups: [failed], position: 0 });
-    this.#setView({ tab: 'message' });
+    if (failed) this.#session.look({ groups: [failed], position: 0 });
   }
 
-  #openDialog(name: DialogName | 'goals' | 'more', screen: Screen): void {
+  #openDialog(name: DialogName | SheetName, screen: Screen): void {
     this.#autoplay.pause();
     this.choices = { rate: name === 'send_rest' ? screen.progress?.rate : repeatableRate(screen, this.choices.rate) };
     this.dialog = name;
@@ -216,6 +256,7 @@ export class IncidentLabElement extends LabShell {
     const { language, text, view, layout } = this;
     return {
       screen,
+      evidence: this.#session.evidence ?? screen,
       view,
       hasColumn: Boolean(layout?.hasColumn),
       isNarrow: this.#width.isNarrow,
@@ -242,12 +283,9 @@ export class IncidentLabElement extends LabShell {
         this.#setView({ isResultNew: false });
       },
       open: (address) => this.#open(address),
-      goTo: (pane, tab = this.view.tab) => {
-        this.#setView({ pane, tab, hasStarted: true, isResultNew: false, hasNewPost: false });
-        this.#focus.showPane(
-          pane,
-          () => this.view.tab === 'deploys' && !nextStep(this.#context(this.#session.view?.screen ?? screen)).forward,
-        );
+      goTo: (pane) => {
+        this.#setView({ pane, hasStarted: true, isResultNew: false, hasNewPost: false });
+        this.#focus.showPane(pane);
       },
       setView: this.#setView,
       toggleHint: () => {
@@ -266,55 +304,39 @@ export class IncidentLabElement extends LabShell {
     const onClose = (): void => {
       if (this.dialog === name) this.dialog = undefined;
     };
-    if (name === 'goals' || name === 'more') return sheet(name, onClose, context);
+    if (name && isSheet(name)) return sheet(name, onClose, context);
     return name ? decisionDialog({ name, choices, choose, onClose }, context) : nothing;
   }
 
   #incident(context: DrillContext, share: Control | undefined): TemplateResult {
     const result = announcement(this.outcome, this.#autoplay.isPlaying, context);
     const isResultShown = needsWords(this.outcome, result, context);
-    return html`${workspace(context, this.#session.evidence, isResultShown ? result : undefined)}
+    return html`${workspace(context, isResultShown ? result : undefined)}
       ${drillDock(context, { result, isResultShown, count: this.#announcements, share })}${this.#dialog(context)}`;
   }
 
-  /**
-   * After a failure, the forward button replays from where the run can still be passed, and the way onward is Skip.
-   * After a pass without a mark, it starts the variant that can earn one.
-   */
-  #waysOn(
-    { screen, language, lacksMark }: DrillContext,
-    debrief: Debrief,
-  ): Record<'actions' | 'others', LabAction[]> & { forward: LabAction } {
-    const words = debriefTexts[language];
-    const again = () => this.#open(this.#session.newVariant());
+  #exits({ screen }: DrillContext, debrief: Debrief): Exits {
+    const again = () => this.#leaveFor(this.#session.newVariant());
     const next = this.onward(again, (entry) => setOf(screen.drill).drills.some((drill) => drill === entry));
     const mistake = debrief.second_chance?.first_mistake;
-    // A run can be too long for a link to its first mistake.
-    const link = debrief.is_passed ? null : (debrief.second_chance?.link ?? debrief.replay);
-    const replay = (link: string): void => {
-      this.#open(link);
-      if (mistake && link !== debrief.replay) this.#announce({ type: 'replayed', mistake });
-    };
-    const leave = (name: string, label: string, run: () => void): LabAction => ({
-      name,
-      label,
-      run: () => {
-        run();
-        this.#focus.showStart();
+    return {
+      onward: {
+        ...next,
+        run: () => {
+          next.run();
+          this.#focus.showStart();
+        },
       },
-    });
-    const showFull = (): void => {
-      this.#setView({ showsFullDebrief: true });
-      this.#focus.showPart('dlq-incident-debrief');
+      openNewVariant: again,
+      replay: (link) => {
+        this.#leaveFor(link);
+        if (mistake && link !== debrief.replay) this.#announce({ type: 'replayed', mistake });
+      },
+      showFullDebrief: () => {
+        this.#setView({ showsFullDebrief: true });
+        this.#focus.showPart('dlq-incident-debrief');
+      },
     };
-    const start = link === debrief.replay ? words.findings.replayFromAlert : words.replay;
-    const replayLabel = lacksMark ? words.noMark.replay(start) : start;
-    const newVariant = leave('new-variant', lacksMark ? words.noMark.newVariant : words.newVariant, again);
-    const skip = link && next.name !== 'again' ? [leave('skip', levelsTexts[language].skip, next.run)] : [];
-    const others = [{ name: 'full-debrief', label: words.analysis, run: showFull }, ...(lacksMark ? [] : [newVariant]), ...skip];
-    const onward = leave(next.name, next.label, next.run);
-    if (debrief.is_passed && lacksMark) return { forward: newVariant, actions: next.name === 'again' ? [] : [onward], others };
-    return { forward: link ? leave('replay', replayLabel, () => replay(link)) : onward, actions: lacksMark ? [newVariant] : [], others };
   }
 
   #completionCode({ screen, language }: DrillContext): unknown {
@@ -335,22 +357,37 @@ export class IncidentLabElement extends LabShell {
     return html`<div class="card">${this.#handIn.render(view, levelsTexts[language])}</div>`;
   }
 
-  #debrief(context: DrillContext, debrief: Debrief, share: Control | undefined): TemplateResult {
-    const { screen, language, view, hasColumn, selfStudy } = context;
-    const { run } = this.#session;
-    const { forward, actions, others } = this.#waysOn(context, debrief);
+  #ending(context: DrillContext, debrief: Debrief, menu: Controls): Ending {
+    const { forward, actions, others } = waysOn(context, debrief, this.#exits(context, debrief));
     const canHandIn = this.#session.view?.code && this.#handIn.isInDock;
-    const controls = canHandIn ? withHandIn({ forward }, () => this.renderRoot, levelsTexts[language]) : { forward, actions, share };
-    const lesson = takeaway(context, debrief, this.way);
-    const options = { messages: hasColumn ? lesson : undefined, footer: links(others), styles: summaryDockStyles };
-    const open = ({ detail }: CustomEvent<{ link: string }>): void => {
-      this.#open(detail.link);
-      this.#focus.showStart();
+    return {
+      debrief,
+      controls: canHandIn ? withHandIn({ forward }, () => this.renderRoot, levelsTexts[this.language]) : { ...menu, forward, actions },
+      others,
+      lesson: takeaway(context, debrief, this.way),
+      completionCode: debrief.is_passed && !this.selfStudy ? this.#completionCode(context) : nothing,
     };
+  }
+
+  #fullDebrief({ screen, language, selfStudy }: DrillContext): unknown {
+    const { run } = this.#session;
+    const open = ({ detail }: CustomEvent<{ link: string }>): void => this.#leaveFor(detail.link);
     const full = html`<dlq-incident-debrief tabindex="-1" .screen=${screen} .language=${language} .run=${run} .way=${this.way} .selfStudy=${selfStudy} @incident-open=${open}></dlq-incident-debrief>`;
-    return html`${verdictScene(context, debrief)}${dock(verdictLine(context, debrief), 0, controls, this.text, options)}
-      ${otherCauses(context, debrief)}${hasColumn || lesson === nothing ? nothing : html`<div class="card">${lesson}</div>`}${fateTable(context, debrief)}
-      ${debrief.is_passed && !selfStudy ? this.#completionCode(context) : nothing}${view.showsFullDebrief ? keyed(run, full) : nothing}`;
+    return keyed(run, full);
+  }
+
+  #body(context: DrillContext, menu: Controls): TemplateResult {
+    const { screen } = context;
+    const ending = screen.debrief ? this.#ending(context, screen.debrief, menu) : undefined;
+    if (!screen.quiz || this.#isInConsole(screen))
+      return ending ? debriefScreen(context, ending, this.#fullDebrief(context)) : this.#incident(context, menu.share);
+    const answer = (answer: QuizAnswer): void => this.#answer(answer);
+    const next = (): void => {
+      this.#setView({ showsVerdict: false });
+      this.#focus.showQuestion();
+    };
+    const view = { count: this.#announcements, menu, retry: () => this.#leaveFor(this.#session.newVariant()) };
+    return quizScreen({ ...context, quiz: screen.quiz, player: this.#player, answer, next }, view, ending);
   }
 
   protected content(): TemplateResult | undefined {
@@ -359,12 +396,13 @@ export class IncidentLabElement extends LabShell {
     const context = this.#context(screen);
     // A SCORM package has no page that a link could open.
     const share = this.learner === undefined ? { run: this.share } : undefined;
-    // On the site, the bar has the picker and Share.
-    const choices = this.layout ? nothing : html`<div class="drill-choice">${this.picker()}${controlBar({ share }, this.text)}</div>`;
-    const barShare = this.layout && share;
+    const toConsole = { name: 'open-console', label: context.words.openConsole, icon: CONSOLE_ICON, run: () => this.#openConsole(screen) };
+    const menu = { share, extra: this.#isInConsole(screen) ? undefined : toConsole };
+    // On the site, the bar has the picker and these buttons.
+    const choices = this.layout ? nothing : html`<div class="drill-choice">${this.picker()}${controlBar(menu, this.text)}</div>`;
     return html`<div class="drill ${context.isNarrow ? 'narrow' : 'wide'} ${context.isEmbedded ? 'embedded' : ''}">
       ${labHeading(context.words.drills[screen.drill], '', choices)}
-      ${screen.debrief ? this.#debrief(context, screen.debrief, barShare) : this.#incident(context, barShare)}
+      ${this.#body(context, this.layout ? menu : {})}
     </div>`;
   }
 }

@@ -43,7 +43,7 @@ export function redriveDialog(selection: Selection, state: DialogState, context:
   const stillWanted = html`<p class="caution"><b>${words.tasks.read_database}</b><br />${text.stillWanted}</p>`;
   const body = html`${needsDatabase(screen) ? stillWanted : nothing}${claims(state, context)}
     <div class="pace">${canary ? size : nothing}${setting(text.rate, screen.rates, rate, String, (rate) => choose({ rate }))}</div>
-    ${failedRateNote(context)}${canary ? html`<small>${text.canaryNote}</small>` : nothing}<small>${text.rateNote(screen.provider.rate_limit)}</small>
+    ${failedRateNote(context)}${canary ? html`<small>${text.canaryNote}</small>` : nothing}<small>${text.rateMeaning} ${text.rateNote(screen.provider.rate_limit)}</small>
     ${gateList(selection, effect ? 'passes' : 'unanswered', context)}`;
   const approval = selection.is_approved ? '' : words.approvalTakes(screen.durations.approval);
   const staying = quarantined > eligible ? words.gates.stay(quarantined - eligible) : '';

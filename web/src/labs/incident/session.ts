@@ -1,7 +1,7 @@
 // The open run and what the learner is looking at.
 
 import { isRefused, type Refused } from '../../core/refused.ts';
-import type { Action, Debrief, DrillId, DrillView, Entry, Group, GroupKey, Query, Screen } from '../../core/types/incident.ts';
+import type { Action, Debrief, DrillId, DrillView, Entry, Group, GroupKey, Query, QuizAnswer, Screen } from '../../core/types/incident.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { isOwnRun, saveReplay } from '../../ui/exercise/replay-passes.ts';
 import { brokenLink } from '../../ui/shell/lab-shell.ts';
@@ -12,7 +12,12 @@ import { groupAtAlert, remainingGroups } from './complaint.ts';
 import type { DrillContext, Redrive } from './context.ts';
 import { complaints } from './redrive-offer.ts';
 
-const INITIAL_QUERY: Query = { split: { provider: true, database: true, segment: false, repeat: false }, groups: [], position: 0 };
+const INITIAL_QUERY: Query = {
+  split: { provider: true, database: true, segment: false, repeat: false },
+  groups: [],
+  position: 0,
+  is_shuffled: false,
+};
 
 /** The links that a debrief offers into its own run. */
 const replaysOf = (debrief: Debrief | null | undefined): (string | null | undefined)[] =>
@@ -66,6 +71,7 @@ export class Session {
     this.#groupsAtAlert.clear();
     this.look(INITIAL_QUERY, []);
     if (!this.view) return undefined;
+    if (this.view.screen.quiz && this.#attempts.hasEndedAnother(this.view.screen)) this.look({ is_shuffled: true });
     this.#isOwn = (isReplay && this.#isOwn) || isOwnRun(this.view.screen, this.#learner);
     this.#save(this.view.screen);
     return undefined;
@@ -94,6 +100,12 @@ export class Session {
     if (action.type === 'redrive') this.lastRedrive = { ...action, count: canary ?? action.count };
     this.#save(this.view.screen);
     return this.view.screen.timeline.slice(known);
+  }
+
+  answer(answer: QuizAnswer): void {
+    const { query } = this;
+    this.#show(query, [], (run) => run.answer(answer, query));
+    if (this.view) this.#save(this.view.screen);
   }
 
   latestComplaint(screen: Screen): ReturnType<DrillContext['latestComplaint']> {

@@ -1,12 +1,17 @@
-// The two dialogs that decide nothing: Goals, and More, which has the rarer controls and the incident's history.
+// The dialogs that decide nothing about a group: the evidence in full, Goals, and More, which has the rarer controls and the history.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { checkbox } from '../../ui/controls.ts';
 import { close } from '../../ui/dialog.ts';
 import { plainDigits } from '../../ui/shell/typed-number.ts';
 import { allPosts } from './channel/channel.ts';
-import { type DrillContext, isFullDrill } from './context.ts';
+import { type DrillContext, type EvidenceName, hasTranscripts, isFullDrill, type SheetName } from './context.ts';
 import { describeEvent } from './debrief/timeline.ts';
+import { deploysPanel } from './evidence/deploys-panel.ts';
+import { logsPanel } from './evidence/logs-panel.ts';
+import { messagePanel } from './evidence/message-panel.ts';
+import { databasePanel, providerRowsPanel } from './evidence/rows-panel.ts';
+import { evidenceTexts } from './evidence/words.en.ts';
 import { goals } from './goals.ts';
 import { toggleSelecting } from './group-actions.ts';
 import { runningRedrive } from './playback.ts';
@@ -83,11 +88,31 @@ function more(context: DrillContext): TemplateResult {
   </div>`;
 }
 
-export const sheet = (name: 'goals' | 'more', onClose: () => void, context: DrillContext): TemplateResult =>
-  html`<dialog class="decide sheet" aria-labelledby="decide-title" tabindex="-1" @close=${onClose}>
+const GROUP_PANELS = { message: messagePanel, log: logsPanel, rows: providerRowsPanel, database: databasePanel };
+
+function evidence(name: EvidenceName, context: DrillContext): unknown {
+  if (name === 'deploys') return deploysPanel(context);
+  const { selection } = context.evidence;
+  return selection && GROUP_PANELS[name](selection, context);
+}
+
+function titleAndContent(name: SheetName, context: DrillContext): [string, TemplateResult] {
+  if (name === 'goals') return [context.words.goals, goals(context)];
+  if (name === 'more') return [context.words.more, more(context)];
+  const words = evidenceTexts[context.language];
+  const title = name === 'log' && hasTranscripts(context.screen) ? words.transcript : words.titles[name];
+  return [title, html`<section class="records">${evidence(name, context)}</section>`];
+}
+
+export const isSheet = (name: string): name is SheetName => name in GROUP_PANELS || ['deploys', 'goals', 'more'].includes(name);
+
+export function sheet(name: SheetName, onClose: () => void, context: DrillContext): TemplateResult {
+  const [title, content] = titleAndContent(name, context);
+  return html`<dialog class="decide sheet" aria-labelledby="decide-title" tabindex="-1" @close=${onClose}>
     <header>
-      <h2 id="decide-title">${context.words[name]}</h2>
+      <h2 id="decide-title">${title}</h2>
       <button data-action="close-sheet" @click=${close}>${context.text.actions.close}</button>
     </header>
-    ${name === 'goals' ? goals(context) : more(context)}
+    ${content}
   </dialog>`;
+}

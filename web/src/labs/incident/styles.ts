@@ -5,13 +5,17 @@ import { handInStyles } from '../../ui/exercise/hand-in.ts';
 import { foldStyles } from '../../ui/fold.ts';
 import { segmentStyles } from '../../ui/shell/segments.ts';
 import { shellStyles } from '../../ui/shell/shell-styles.ts';
+import { cardStyles } from './card/styles.ts';
 import { summaryStyles } from './debrief/summary.ts';
 import { decisionDialogStyles } from './dialog-parts.ts';
 import { drillDockStyles } from './dock.ts';
+import { recordStyles } from './evidence/styles.ts';
 import { gateStyles } from './gates.ts';
+import { quizStyles } from './quiz/styles.ts';
 import { sceneStyles } from './scene/styles.ts';
 import { sheetStyles } from './sheets.ts';
 import { statusStyles } from './status.ts';
+import { timeBarStyles } from './time-bar.ts';
 
 const layout = css`
   .lab,
@@ -99,15 +103,21 @@ const layout = css`
     & > * {
       flex: none;
     }
-    & > dlq-incident-evidence {
+    & > .group-card {
       flex: 1 0 auto;
+      padding-block-end: var(--space-1);
     }
   }
   .wide .card.evidence {
-    padding-inline: var(--space-4);
-    & > dlq-incident-evidence {
-      flex: 1 1 0;
-      min-height: 0;
+    padding: var(--space-1) var(--space-4) 0;
+  }
+  .introduction {
+    margin: 0;
+    color: var(--ink-soft);
+    white-space: pre-line;
+    .wide & {
+      position: absolute;
+      width: 60%;
     }
   }
   .brief-title {
@@ -125,13 +135,12 @@ const layout = css`
       margin: var(--space-1);
     }
   }
-  /* The group's name stays in view with its decisions, and takes the place of the tabs. */
+  /* The group's name stays in view with its decisions. */
   .evidence:has(> .selection-decisions) {
-    --tabs-position: static;
     & > .open-group {
       position: sticky;
       top: 0;
-      z-index: 2;
+      z-index: 5;
       background: var(--card);
     }
   }
@@ -167,6 +176,11 @@ const layout = css`
     bottom: 0;
     padding: var(--space-1) 0 var(--space-2);
     background: var(--card);
+  }
+  /* Its line shows that the card goes on beneath it. */
+  .evidence > .selection-decisions {
+    z-index: 5;
+    box-shadow: 0 -4px 6px -4px var(--line-strong);
   }
   .result {
     margin: 0;
@@ -207,5 +221,9 @@ export const incidentStyles: CSSResult[] = [
   decisionDialogStyles,
   sheetStyles,
   summaryStyles,
+  ...cardStyles,
+  timeBarStyles,
+  recordStyles,
+  quizStyles,
   layout,
 ];

@@ -1,7 +1,17 @@
 // The learner's next step: the question, which is never answered for them, and the forward button between redrives.
-import type { Group } from '../../core/types/incident.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
-import { type DrillContext, hasTimedOut, isFullDrill, keyHours, needsDatabase, redrivenGroups, shownTab, type Tab } from './context.ts';
+import { cardTexts } from './card/words.en.ts';
+import {
+  type DrillContext,
+  hasTimedOut,
+  hasTranscripts,
+  isFullDrill,
+  isUntouched,
+  keyHours,
+  needsDatabase,
+  redrivenGroups,
+  showsCard,
+} from './context.ts';
 import { errorWarning, hasOpenFailure, hasUnreadFailure, rateWarning } from './failed-redrive.ts';
 import { selectRedriven } from './group-actions.ts';
 import { nameGroups } from './group-text.ts';
@@ -20,7 +30,7 @@ export interface DrillAction extends LabAction {
 export interface NextStep {
   /** It is the primary button unless it says otherwise. */
   forward?: DrillAction;
-  /** Asks for an answer in the open evidence tab, where the task's question is not shown. */
+  /** Asks for an answer on the open card, where the task's question is not shown. */
   due?: string;
   /** Replaces the task's question. */
   instead?: string;
@@ -61,33 +71,19 @@ export function nextStep(context: DrillContext): NextStep {
     instead,
   });
   const ask = (due: string): NextStep => ({ instead: due });
-  // The provider's report is about the calls that timed out, and the deploys are about the exceptions, whichever group was open.
-  const show = (source: Tab) => {
-    const isAbout = (group: Group) => (source === 'provider' ? hasTimedOut(group) : source === 'deploys' && !hasTimedOut(group));
-    const groups = screen.groups.filter(isAbout).map(({ key }) => key);
-    if (groups.length > 0 && !groups.some((key) => query.groups.includes(key))) look({ groups: groups.slice(0, 1), position: 0 });
-    goTo('evidence', source);
+  const sources = cardTexts[context.language].read;
+  const showCard = (key: string | undefined): void => {
+    if (key) look({ groups: [key], position: 0 });
+    goTo('evidence');
   };
-  const read = (source: 'logs' | 'deploys', label: string) =>
-    offer(`read-${source}`, `${label} (${words.minutes(durations[source])})`, () => {
-      show(source);
-      act({ type: `read_${source}` });
-    });
-  const tab = shownTab(context);
-  const answerIn = (source: keyof typeof labels.show, due: string): NextStep =>
-    tab === source ? { due } : offer(`show-${source}`, labels.show[source], () => show(source));
+  const showDeploys = offer('show-deploys', labels.showDeploys, () => openDialog('deploys'));
 
   const failures = screen.redrive_failures;
   // The task line already says why those timed out.
   const isExplainedByRate = failures?.others === 0;
   const findCause = failures?.over_limit ? labels.otherFailures : labels.afterFailure;
-  const showFailure = (key: string): NextStep => {
-    const run = () => {
-      look({ groups: [key], position: 0 });
-      goTo('evidence', 'message');
-    };
-    return offer('show-failure', labels.showFailure, run, isExplainedByRate ? '' : findCause);
-  };
+  const showFailure = (key: string): NextStep =>
+    offer('show-failure', labels.showFailure, () => showCard(key), isExplainedByRate ? '' : findCause);
   if (failures && hasUnreadFailure(context)) return showFailure(failures.group);
 
   const afterRedrive = redriveOffer(screen);
@@ -100,17 +96,9 @@ export function nextStep(context: DrillContext): NextStep {
   }
   const complaint = afterRedrive === 'complaint' ? context.latestComplaint() : undefined;
   const harmed = complaint?.groups.find((key) => keys.includes(key)) ?? complaint?.groups[0];
-  // In the first chapter, the provider's answer for a group explains a complaint, and leaves only a decision.
-  const isFirstChapter = /^(first-incident|missing-row)/.test(screen.drill);
-  const isExplained = isFirstChapter && screen.groups.every(({ key, provider_text }) => provider_text || !complaint?.groups.includes(key));
-  if (complaint && harmed && !isExplained) {
-    if (tab && tab !== 'message' && complaint.groups.some((key) => query.groups.includes(key))) return ask(labels.afterComplaint);
-    const showEvidence = () => {
-      look({ groups: [harmed], position: 0 });
-      const source = screen.drill === 'missing-row' && screen.provider.report_cutoff ? 'provider' : 'logs';
-      goTo('evidence', complaint.harm === 'ran_superseded' ? 'database' : source);
-    };
-    return offer('show-evidence', labels.showEvidence, showEvidence, labels.afterComplaint);
+  if (complaint && harmed) {
+    if (showsCard(context) && complaint.groups.some((key) => query.groups.includes(key))) return ask(labels.afterComplaint);
+    return offer('show-evidence', labels.showEvidence, () => showCard(harmed), labels.afterComplaint);
   }
   if ((afterRedrive === 'canary' || hasUntestedFix(screen)) && task !== 'remediate') {
     // A group that has split since has no lane that the button could name.
@@ -125,35 +113,43 @@ export function nextStep(context: DrillContext): NextStep {
       instead: labels.testFix,
     };
   }
-  if (task === 'read_logs') return read('logs', labels[screen.drill.startsWith('agent') ? 'transcripts' : 'logs']);
+  if (task === 'read_logs') {
+    return offer('read-logs', `${sources[hasTranscripts(screen) ? 'transcripts' : 'logs']} (${words.minutes(durations.logs)})`, () => {
+      goTo('evidence');
+      act({ type: 'read_logs' });
+    });
+  }
   const needsNamedFix = task === 'fix_rest' && screen.fix_choices.length > 0;
   const needsFix = ['read_deploys', 'remediate', 'fix_rest'].includes(task);
   const needsReading = afterRedrive === 'failure' && !needsFix && !isExplainedByRate;
   const readable = screen.groups.filter((group) => group.has_failed_again && !(needsNamedFix && hasTimedOut(group)));
   const failed = readable.find(({ key }) => key === failures?.group) ?? readable.at(-1);
   if (failed && (needsNamedFix || needsReading)) {
-    const isShown = tab === 'message' && query.groups.includes(failed.key);
+    const isShown = showsCard(context) && query.groups.includes(failed.key);
     return isShown ? ask(needsNamedFix ? labels.nameFix(screen.segment_field) : findCause) : showFailure(failed.key);
   }
-  if (needsUndo(screen)) return answerIn('deploys', words.rollbacks.recheck);
-  if (needsFix) return screen.deploys ? answerIn('deploys', labels.fix) : read('deploys', labels.deploys);
+  if (needsUndo(screen) || (needsFix && screen.deploys)) return showDeploys;
+  if (needsFix) {
+    return offer('read-deploys', `${sources.deploys} (${words.minutes(durations.deploys)})`, () => {
+      act({ type: 'read_deploys' });
+      openDialog('deploys');
+    });
+  }
   // A button to the next source would give away a question that is not shown.
   if (!isAsked(context)) return {};
-  if (task === 'read_database') return answerIn('database', labels.query);
-  if (task === 'request_report') return answerIn('provider', words.reportOrLookup);
-  // The first drill shows where to look when the report settles nothing.
-  const isUnreported = ({ key, provider, undecided }: Group) => provider === 'no_row' && undecided > 0 && query.groups.includes(key);
-  const isFirstDrill = screen.drill.startsWith('first-incident');
-  // Nothing before the first drill has taught Archive. Every group gets the same words, so they give no answer away.
-  const choose = isFirstDrill ? labels.purposes : labels.choose;
-  if (isFirstDrill && screen.groups.some(isUnreported))
-    return tab === 'logs'
-      ? ask(words.join([words.noRow.first, choose]))
-      : offer('show-logs', labels.showLog, () => goTo('evidence', 'logs'), `${labels.unreported} ${words.noRow.first}`);
-  if (screen.drill === 'missing-row' && screen.groups.some(isUnreported)) return ask(`${labels.unreported} ${words.noRow.accountAndTime}`);
-  const answer = screen.groups.find(({ key, has_failed_again }) => !has_failed_again && key === query.groups.join())?.provider_text;
-  if (!answer || task !== 'decide' || !isFirstChapter) return {};
-  return ask(words.join([labels.answered(words.meanings[answer] ?? answer.replaceAll('_', ' ')), choose]));
+  if (task === 'read_database')
+    return offer('read-database', `${sources.database} (${words.minutes(durations.database)})`, () => act({ type: 'read_database' }));
+  if (task !== 'request_report') return {};
+  // The provider's report is about the calls that timed out, whichever group was open.
+  const timedOut = screen.groups.filter(hasTimedOut).map(({ key }) => key);
+  const other = timedOut.some((key) => query.groups.includes(key)) ? undefined : timedOut[0];
+  return showsCard(context) && !other ? { due: words.reportOrLookup } : offer('show-card', labels.showCard, () => showCard(other));
+}
+
+/** One sentence for each part of the console, when it first appears. The Redrive dialog introduces canaries and rates. */
+export function introduction({ screen, words }: DrillContext): string {
+  if (isUntouched(screen)) return words.join([words.introductions.groups, words.introductions.clock]);
+  return screen.timeline.at(-1)?.event.type === 'logs_read' ? words.introductions.hold : '';
 }
 
 /** The dock's one question. */

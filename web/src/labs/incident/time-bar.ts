@@ -1,104 +1,117 @@
-// The provider's report as a span of time, with some calls above it. The calls look the same whether or not it covers them.
+// The provider's report on a time axis, with a lane for each account. Calls look the same whether or not it covers them.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Screen } from '../../core/types/incident.ts';
+import type { Calls, Screen } from '../../core/types/incident.ts';
+import { cardTexts } from './card/words.en.ts';
+import type { DrillContext } from './context.ts';
 import { minuteOfDay } from './time-of-day.ts';
 
-/** The report covers all that came earlier, so the bar can start wherever its label has this share of the width. */
-const MIN_REPORT_SHARE = 0.64;
-/** Keeps the calls clear of the bar's ends, in minutes. */
-const MARGIN = 2;
+/** The cutoff is always at this percentage of a lane, so that both labels fit. Each side has its own scale. */
+const CUTOFF_AT = 62;
+/** Keeps the calls clear of a lane's ends, as a share of the time between them. */
+const MARGIN = 0.08;
 
 export const timeBarStyles = css`
   .time-bar {
     display: grid;
-    grid-template-columns: minmax(0, 1fr);
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 2px 0;
+    align-items: center;
     font-size: var(--text-xs);
     line-height: 1rem;
     & p {
       margin: 0;
     }
-    /* It is centered on the calls, as far as the bar's ends allow. */
-    & .calls-label {
+    & .account:not(:empty) {
+      padding-inline-end: var(--space-2);
+    }
+    & .track {
       position: relative;
-      left: var(--middle);
-      justify-self: start;
-      translate: calc(-1 * var(--middle));
+      display: flex;
+      color: var(--ink-soft);
+      white-space: nowrap;
+      background: var(--page);
+      border-radius: var(--radius-small);
     }
-    & .calls {
+    & .track > span {
       box-sizing: border-box;
-      width: max(6px, var(--width));
-      height: 5px;
-      margin-inline-start: var(--start);
-      background: var(--aside);
-      border: 1px solid var(--aside);
-      border-radius: 3px;
+      flex: 1;
+      padding: 0 var(--space-1) 9px;
     }
-    & .axis:has(.calls) {
-      margin-block-end: var(--space-1);
-    }
-    & .axis {
-      position: relative;
-      border-block-end: 2px solid var(--line-strong);
-      &::after {
-        content: '';
-        position: absolute;
-        inset: auto 0 -5px auto;
-        width: 6px;
-        height: 6px;
-        border: solid var(--line-strong);
-        border-width: 2px 2px 0 0;
-        rotate: 45deg;
-      }
-    }
-    & .report {
-      box-sizing: border-box;
-      width: var(--width);
-      padding-inline: var(--space-1);
+    & .track > .covered {
+      flex: 0 0 ${CUTOFF_AT}%;
+      color: var(--ink);
       text-align: end;
       background: var(--sky);
       border-inline-end: 2px solid var(--ink);
+      border-start-start-radius: inherit;
+      border-end-start-radius: inherit;
     }
-    & .report.missing {
-      width: auto;
-      color: var(--ink-soft);
-      text-align: start;
-      background: none;
-      border: 0;
+    & .calls {
+      position: absolute;
+      inset: auto auto 2px var(--start);
+      width: max(6px, var(--width));
+      height: 6px;
+      background: var(--aside);
+      border-radius: 3px;
+      forced-color-adjust: none;
+    }
+    /* It is centered under its bar, as far as the lane's ends allow. */
+    & .calls-label {
+      position: relative;
+      left: var(--middle);
+      grid-column: 2;
+      justify-self: start;
+      color: color-mix(in srgb, var(--aside) 70%, var(--ink));
+      translate: calc(-1 * var(--middle));
+    }
+    &.marked .track:has(.calls) {
+      outline: 2px solid var(--aside);
     }
   }
 `;
 
 export interface TimeBar {
-  /** The calls, or the failures, from the first to the last. */
-  calls: { first: string; last: string; label: unknown } | undefined;
-  /** The calls went to another account, so they get an axis of their own, which has no report. */
-  isOtherAccount?: boolean;
-  /** Without a cutoff, there is no report yet. */
-  report: { cutoff: string | null; label: unknown };
+  /** The last minute that the report covers. */
+  cutoff: string;
+  calls: Pick<Calls, 'first' | 'last' | 'account'> | undefined;
+  /** Describes the calls. By default, it gives their times. */
+  label?: string;
+  /** Otherwise another account has a lane only if the calls went there. */
+  hasEveryAccount?: boolean;
+  isMarked?: boolean;
 }
 
-/** As minutes of the day. They depend on the incident rather than on a group, so that the cutoff stays in place between groups. */
-function endsOf({ provider, first_exception_at, timeline }: Screen, { calls, report }: TimeBar): { start: number; end: number } {
-  const alert = timeline[0]?.time;
-  const times = [provider.outage_from, first_exception_at, alert, calls?.first, calls?.last, report.cutoff];
-  const minutes = times.flatMap((time) => (time ? minuteOfDay(time) : []));
-  const [start, end] = [Math.min(...minutes) - MARGIN, Math.max(...minutes) + MARGIN];
-  if (!report.cutoff) return { start, end };
-  const latestStart = end - (end - minuteOfDay(report.cutoff)) / (1 - MIN_REPORT_SHARE);
-  return { start: Math.min(start, latestStart), end };
+/** The percentage of a lane at which a time is drawn. */
+function scale({ provider, timeline }: Screen, { cutoff, calls }: TimeBar): (time: string) => number {
+  const middle = minuteOfDay(cutoff);
+  const times = [provider.outage_from, timeline[0]?.time, calls?.first, calls?.last].map((time) => minuteOfDay(time ?? cutoff));
+  const [first, last] = [Math.min(middle, ...times), Math.max(middle, ...times)];
+  const margin = MARGIN * (last - first);
+  const [start, end] = [first - margin, last + margin];
+  return (time) => {
+    const minute = minuteOfDay(time);
+    // A call in the report's last minute ends just short of its edge.
+    if (minute <= middle) return (CUTOFF_AT * (minute - start)) / (middle + 0.25 - start);
+    return CUTOFF_AT + ((100 - CUTOFF_AT) * (minute - middle)) / (end - middle);
+  };
 }
 
-export function timeBar(screen: Screen, bar: TimeBar): TemplateResult {
-  const { calls, report } = bar;
-  const { start, end } = endsOf(screen, bar);
-  const percent = (time: string): number => (100 * (minuteOfDay(time) - start)) / (end - start);
+export function timeBar(bar: TimeBar, { screen, language }: DrillContext): TemplateResult {
+  const { cutoff, calls, label, hasEveryAccount, isMarked } = bar;
+  const words = cardTexts[language];
+  const { account } = screen.brief;
+  const percent = scale(screen, bar);
+  const isElsewhere = calls !== undefined && calls.account !== account;
+  const period = [...new Set([calls?.first, calls?.last])].join('–');
   const [from, to] = calls ? [percent(calls.first), percent(calls.last)] : [0, 0];
-  const span = html`<p class="calls-label" .style=${`--middle: ${(from + to) / 2}%`}>${calls?.label}</p>
-    <div class=${bar.isOtherAccount ? 'axis' : ''}><div class="calls" .style=${`--start: ${from}%; --width: ${to - from}%`}></div></div>`;
-  return html`<div class="time-bar">
-    ${calls ? span : nothing}
-    <div class="axis">
-      <p class="report ${report.cutoff ? '' : 'missing'}" .style=${report.cutoff ? `--width: ${percent(report.cutoff)}%` : ''}>${report.label}</p>
-    </div>
+  const drawn = html`<i class="calls" .style=${`--start: ${from}%; --width: ${to - from}%`}></i>`;
+  const caption = html`<p class="calls-label" .style=${`--middle: ${(from + to) / 2}%`}><b>${label ?? words.callTimes(period)}</b></p>`;
+  const lane = (name: string, covered: unknown, hasCalls: boolean): TemplateResult =>
+    html`<p class="account">${name}</p>
+      <p class="track">${covered} <span>${words.notCovered}</span>${hasCalls ? drawn : nothing}</p>
+      ${hasCalls ? caption : nothing}`;
+  return html`<div class="time-bar ${isMarked ? 'marked' : ''}">
+    ${lane(account ? words.accounts.main : '', html`<span class="covered">${words.covered(cutoff)}</span>`, calls !== undefined && !isElsewhere)}
+    ${account && (hasEveryAccount || isElsewhere) ? lane(words.accounts.fallback, nothing, isElsewhere) : nothing}
   </div>`;
 }

@@ -9,9 +9,9 @@ const are = (count: number) => `${messages(count)} ${count === 1 ? 'is' : 'are'}
 export const words = {
   setup: {
     'first-incident-v2':
-      'You are [#onCall:on call] for a shop, and its orders keep failing into the [#dlq:DLQ]. Each asks an outside provider for a [#effect:side effect], such as a charge.',
+      'You are [#onCall:on call] for a shop, and its orders keep failing into the [#dlq:DLQ]. Each order asks an outside provider for something: the bank to charge a card, or the courier to ship a parcel.',
     'missing-row':
-      'The provider’s outage is over, and it offers a report of the calls. The orders that timed out are still in the [#dlq:DLQ].',
+      'Calls to outside providers, such as the bank, timed out, and left orders in the [#dlq:DLQ]. The providers are back, and have a report of the calls.',
     'expired-keys':
       'Calls to the provider timed out in three waves today. This [#consumer:consumer] sends an idempotency key with each call.',
     'agent-v2':
@@ -65,7 +65,6 @@ export const words = {
   } as Record<string, string>,
   brief: {
     goals: ['Recover the work, and run nothing twice.', 'Decide from evidence only.'],
-    time: 'Time passes only as you act, or a redrive runs.',
     mark: 'A replay earns no mark, but a new variant does.',
     start: 'Open the DLQ',
   },
@@ -89,21 +88,25 @@ export const words = {
   task: 'Task',
   practiceRule: 'Practice is not graded. For a completion code, choose “New variant” in the debrief.',
   hint: 'Hint',
-  reportOrLookup: 'The Provider tab gets one bulk report; Look up asks about each selected ID.',
+  reportOrLookup: 'The card’s report has many calls at once. Look up asks about each selected ID.',
+  introductions: {
+    groups: 'Each row is a group of messages that failed in the same way.',
+    clock: 'The clock moves only when you act, or a redrive runs.',
+    hold: 'Hold leaves a group in the DLQ, for when you cannot tell what happened to it.',
+  },
+  /** Each provider's name, and how a sentence refers to it. */
+  providers: {
+    bank: { name: 'Bank', inSentence: 'the bank' },
+    courier: { name: 'Courier', inSentence: 'the courier' },
+    billing: { name: 'Billing', inSentence: 'the billing service' },
+    other: { name: 'Provider', inSentence: 'the provider' },
+  },
+  openConsole: 'Open in the console',
   forward: {
-    logs: 'Read the logs',
-    transcripts: 'Read transcripts',
-    deploys: 'List the deploys',
-    show: { deploys: 'Open the deploys', database: 'Open the Database tab', provider: 'Open the Provider tab' },
-    showLog: 'Open its log',
+    showDeploys: 'Open the deploys',
+    showCard: 'Open the card',
     showFailure: 'Open a failed message',
-    fix: 'Choose a [#deployRollback:rollback] or a fix in the Deploys tab.',
-    query: 'Query our database in the Database tab.',
     nameFix: (field: string) => `Choose the ${field} to fix, with the buttons under the message.`,
-    unreported: 'This group is not in the report.',
-    answered: (answer: string) => `The provider says “${answer}”.`,
-    choose: 'Now choose Redrive, Hold or Archive.',
-    purposes: 'Redrive what is not done, archive what is done, and hold what is unknown.',
     whatNow: 'What will you do with each group?',
     afterCanary: 'The [#canary:canary] has ended. Is it safe to send the rest?',
     testFix: 'Send a [#canary:canary] to test it.',
@@ -133,33 +136,27 @@ export const words = {
     watch: 'Is the [#redrive:redrive] doing what you expected, or should you stop it?',
   },
   rollbacks: {
-    recheck: 'Recheck your rollbacks in the Deploys tab.',
     reported: (service: string) => `Rolling back ${service} caused new failures. Should you undo it?`,
     which: 'Which [#deployRollback:rollback] had nothing to do with the first exception?',
   },
   /** A drill's own question, in place of the two about side effects. */
   questions: {
-    'missing-row': 'For each group: when were its calls made, and to which account? Does the report cover them?',
     'expired-keys': 'For each group: how old are its calls, and does the provider still keep their keys?',
     'agent-v2': 'For each group: which writes are in its [#checkpoint:checkpoint], and which would a [#redrive:redrive] make?',
   },
   /** The questions that separate the groups without a row in the provider's report. */
   noRow: {
-    first: 'Does its log show a call (->)?',
-    call: '“Not in report”? Check the log: was a call made? Was it answered?',
+    call: 'No row in the report? Check the log: was a call made? Was it answered?',
     time: 'Does the report cover its time?',
     accountAndTime: 'Does the report cover its account and time?',
     key: 'Did it carry a key that is still kept?',
   },
   table: {
     title: 'Groups of messages',
-    provider: 'Provider',
-    lastWrite: 'Provider (last write)',
-    database: 'Our DB',
     operation: 'Operation ID',
     messages: 'Messages',
     decision: 'Your decision',
-    noRow: 'not in report',
+    noRow: 'no row',
     noneLeft: 'None left',
     notAsked: 'not asked',
     repeated: 'repeated',
@@ -221,7 +218,7 @@ export const words = {
     open: 'Redrive…',
     gloss: 'send again',
     title: 'Redrive',
-    stillWanted: 'The gates cannot know whether a customer cancelled, or support did it by hand. Check the Database tab first.',
+    stillWanted: 'The gates cannot know whether a customer cancelled, or support did it by hand. Query our database first.',
     effect: 'Why is a redrive safe?',
     noEffect: ['The side effect did not happen', 'I have evidence of this.'],
     noRunEffect: ['The failed step had no side effect', 'I have evidence of this.'],
@@ -242,6 +239,7 @@ export const words = {
     all: (count: number) => `All ${count}`,
     canaryNote: 'A canary is a small first batch. It runs for real, so it can duplicate too.',
     rate: 'Messages per minute',
+    rateMeaning: 'The rate is how fast they are sent.',
     rateNote: (limit: number) => `The provider accepts ${limit} requests a minute, live traffic included.`,
     failedRate: (rate: number, limit: number) => `Your redrive at ${rate} a minute failed. Stay below the provider’s limit of ${limit}.`,
     confirm: (count: number) => `Get approval and redrive ${count}`,
@@ -316,13 +314,13 @@ export const words = {
     newFailures: (error: string, perMinute: number) => `New failures with ${error} continue, at ${perMinute} a minute.`,
     noNewFailures: 'No new failures are arriving.',
     complaint: 'Support has reported harm from a redrive.',
-    failedAgain: 'To see why, read a failed message in Evidence.',
+    failedAgain: 'To see why, open the group that failed again.',
     regrouped: 'Groups split where the answers differ.',
     undecided: (count: number) => `${are(count)} undecided.`,
   },
   refusals: {
     closed: 'The incident is closed.',
-    nothing_selected: 'Select a group that is still in the DLQ.',
+    nothing_selected: 'Select another group. A HELD message has used its one redrive, and stays for its owner.',
     already_done: 'You have already done that.',
     needs_evidence: 'A fix needs the logs, and a rollback needs the list of deploys. Read them first.',
     nothing_to_fix: 'No error seen so far needs another code fix.',

@@ -1,12 +1,11 @@
-// An open incident: the picture and the open group's evidence. A narrow screen shows one of them at a time.
+// An open incident: the picture and the open group's card. A narrow screen shows one of them at a time.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Action, Screen } from '../../core/types/incident.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { icon } from '../../ui/shell/icon.ts';
 import { keepInView } from '../../ui/shell/stop-layout.ts';
+import { consoleCard } from './card/console-card.ts';
 import { currentPost, latestPost } from './channel/channel.ts';
-import { type DrillContext, isFullDrill, type Tab } from './context.ts';
-import './evidence/evidence.ts';
+import { type DrillContext, isFullDrill, isUntouched } from './context.ts';
 import { brief, showsBrief } from './goals.ts';
 import { groupCheckbox, selectionDecisions } from './group-actions.ts';
 import { groupSummary } from './group-text.ts';
@@ -14,7 +13,7 @@ import { closeFailedLink, incidentLinks } from './links.ts';
 import { runningRedrive } from './playback.ts';
 import { scene } from './scene/scene.ts';
 import { clock } from './status.ts';
-import { nextStep, rowQuestions } from './task-line.ts';
+import { introduction, nextStep, rowQuestions } from './task-line.ts';
 
 const CHEVRONS = { previous: 'M15 5l-7 7 7 7', next: 'M9 5l7 7-7 7' };
 
@@ -34,30 +33,18 @@ function openGroup(context: DrillContext): unknown {
   };
   const steps = html`<div class="group-steps"><span>${words.table.position(index + 1, groups.length)}</span>${step('previous', -1)}${step('next', 1)}</div>`;
   return html`${back}<div class="open-group" data-key=${group.key}>
-    ${groupCheckbox(group, context)}<p aria-live=${isRunning ? 'off' : 'polite'}>${groupSummary(group, context)}</p>${groups.length > 1 ? steps : nothing}
+    ${groupCheckbox(group, context)}<p aria-live=${isRunning ? 'off' : 'polite'}>${groupSummary(group, context, true)}</p>${groups.length > 1 ? steps : nothing}
   </div>`;
 }
 
-/** `evidence` is the screen with only the open group selected. */
-function evidenceCard(context: DrillContext, evidence: Screen | undefined): TemplateResult {
-  const { language, view, isNarrow, words, look, act, setView } = context;
+function evidenceCard(context: DrillContext): TemplateResult {
+  const { screen, view, isNarrow, hasColumn, words } = context;
   const { forward, due } = nextStep(context);
-  // The deploys are about no group, and a decision is never shown without its group.
-  const isAboutGroup = view.tab !== 'deploys';
-  const isDeciding = isNarrow && isAboutGroup && (view.hasOpenedGroup || (!forward && !due));
+  const isDeciding = isNarrow && (view.hasOpenedGroup || (!forward && !due));
   return html`<section class="card evidence" aria-label=${words.panes.evidence} tabindex="-1">
     <h3 class="unseen">${words.panes.evidence}</h3>
-    ${isNarrow && (isAboutGroup || runningRedrive(context)) ? openGroup(context) : nothing}
-    <dlq-incident-evidence
-      ?wide=${!isNarrow}
-      .screen=${evidence}
-      .language=${language}
-      .tab=${view.tab}
-      @incident-action=${({ detail }: CustomEvent<Action>) => act(detail)}
-      @incident-position=${({ detail }: CustomEvent<number>) => look({ position: detail })}
-      @incident-tab=${({ detail }: CustomEvent<Tab>) => setView({ tab: detail, hasStarted: true, isResultNew: false })}
-    ></dlq-incident-evidence>
-    ${isDeciding ? selectionDecisions(context) : nothing}
+    ${hasColumn && isUntouched(screen) ? html`<p class="introduction" role="note">${introduction(context)}</p>` : nothing}
+    ${isNarrow ? openGroup(context) : nothing}${consoleCard(context)}${isDeciding ? selectionDecisions(context) : nothing}
   </section>`;
 }
 
@@ -66,7 +53,7 @@ function notice(context: DrillContext, result: Announcement | undefined): Templa
   const news = context.view.hasNewPost || runningRedrive(context) ? currentPost(context) : undefined;
   if (news?.topic.type === 'complaint') return undefined;
   if (result) return html`<p class="result ${result.tone}" aria-hidden="true">${result.words}</p>`;
-  const hint = rowQuestions(context);
+  const hint = introduction(context) || rowQuestions(context);
   return hint && !news ? html`<p class="result" role="note">${hint}</p>` : undefined;
 }
 
@@ -76,10 +63,10 @@ function notes(context: DrillContext, result: Announcement | undefined): Templat
   return html`${latestPost(context, !shown)}${shown}${closeFailedLink(context)}${context.isEmbedded ? nothing : incidentLinks(context)}`;
 }
 
-export function workspace(context: DrillContext, evidence: Screen | undefined, result: Announcement | undefined): TemplateResult {
+export function workspace(context: DrillContext, result: Announcement | undefined): TemplateResult {
   const { screen, view, isNarrow, hasColumn, words } = context;
   const panes = () => html`${!isNarrow || view.pane === 'groups' ? scene(context, clock(context)) : clock(context)}
-    ${!isNarrow || view.pane === 'evidence' ? evidenceCard(context, evidence) : nothing}${hasColumn ? nothing : notes(context, result)}`;
+    ${!isNarrow || view.pane === 'evidence' ? evidenceCard(context) : nothing}${hasColumn ? nothing : notes(context, result)}`;
   const opening = () =>
     html`<div class="card opening"><p class="brief-title" aria-hidden="true">${words.drills[screen.drill]}</p>${brief(context)}</div>`;
   return html`<div class="workspace ${isFullDrill(screen) ? 'full' : ''}" ${keepInView()}>${showsBrief(context) && !hasColumn ? opening() : panes()}</div>`;

@@ -3,7 +3,7 @@ import type { words as en } from './navigation.en.ts';
 
 const incidents = {
   'first-incident-v2': 'Alert แรกของคุณ',
-  'missing-row': 'รายงานของผู้ให้บริการ',
+  'missing-row': 'รายงานจากปลายทาง',
   'expired-keys': 'Timeout ตลอดวัน',
   'agent-v2': 'งานของ agent ที่ค้างกลางทาง',
   'payments-v2': 'ระบบออเดอร์ล่ม',

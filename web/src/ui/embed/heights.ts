@@ -27,7 +27,7 @@ const HEIGHTS: Record<LabId, { compact: number; full: number }> = {
   crontab: { compact: 700, full: 3050 },
   class: { compact: 750, full: 1600 },
   lesson: { compact: 650, full: 700 },
-  'incident-v2': { compact: 650, full: 600 },
+  'incident-v2': { compact: 500, full: 500 },
 };
 
 const DEFAULT_HEIGHT = 650;

@@ -119,6 +119,8 @@ export interface Controls {
   undo?: Control | undefined;
   reset?: Control | undefined;
   share?: Control | undefined;
+  /** A lab's own entry beside those three. */
+  extra?: (LabAction & { icon: string }) | undefined;
 }
 
 /** Whether this forward button leaves a finished run. Only then may its takeaway be shown. */
@@ -151,9 +153,11 @@ const button = (
 const withIcon = (name: keyof typeof icons, control: Control | undefined, text: Text): unknown =>
   control ? button({ ...control, name, label: text.actions[name] }, icon(icons[name])) : nothing;
 
-/** Undo, Reset and Share, which the site shows in its bar. */
-export const standardButtons = (controls: Controls, text: Text): unknown[] =>
-  (['undo', 'reset', 'share'] as const).map((name) => withIcon(name, controls[name], text));
+/** Undo, Reset, Share and the lab's extra entry, which the site shows in its bar. */
+export const standardButtons = (controls: Controls, text: Text): unknown[] => [
+  controls.extra ? button(controls.extra, icon(controls.extra.icon)) : nothing,
+  ...(['undo', 'reset', 'share'] as const).map((name) => withIcon(name, controls[name], text)),
+];
 
 export function controlBar(controls: Controls, text: Text): TemplateResult {
   const { forward, actions = [], play, step, help = [] } = controls;

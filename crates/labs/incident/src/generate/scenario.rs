@@ -23,10 +23,15 @@ pub(crate) fn clock(time: Minute) -> String {
 }
 
 /// Where an attempt failed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Failure {
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum Failure {
+    /// An exception, before any call to the provider.
     BeforeCall,
+    /// A call without a reply.
     Timeout,
+    /// An exception after the provider's reply.
     AfterCall,
 }
 

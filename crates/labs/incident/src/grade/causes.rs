@@ -101,7 +101,12 @@ impl Run {
         marks.retain(|mark| mark.kind.is_missed_work() && !mark.kind.is_failed_redrive());
         // A call above the rate limit is a mistake even if the provider executed it, so that no work was missed.
         marks.extend(self.world.marks.iter().filter(|mark| mark.kind.is_failed_redrive()));
-        marks.extend(self.world.marks.iter().filter(|mark| mark.kind == FindingKind::WrongClaim));
+        marks.extend(
+            self.world
+                .marks
+                .iter()
+                .filter(|mark| matches!(mark.kind, FindingKind::WrongClaim | FindingKind::WrongLabel)),
+        );
         let mut named = Vec::new();
         self.add_other_kinds(&marks, &mut named);
         named.into_iter().map(|(_, mistake)| mistake).collect()

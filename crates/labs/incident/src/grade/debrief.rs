@@ -125,8 +125,6 @@ pub struct Debrief {
     pub(crate) fates: Vec<Fate>,
     /// The rows of the page's table, which add up to the screen's counts.
     pub(crate) message_rows: Vec<MessageRow>,
-    /// The operations that had taken effect, but have no row in the provider's report.
-    pub(crate) unreported: u32,
     /// The calls that the report does not cover, if there are any.
     pub(crate) report_gap: Option<ReportGap>,
     /// Where the operations that are still waiting are.
@@ -165,10 +163,6 @@ impl Run {
             truth: truths(world),
             fates: world.fates(),
             message_rows: world.message_rows(),
-            unreported: world.count_operations(&|it| {
-                world.scenario.messages[it].hidden.is_executed
-                    && world.report_row(it) == ProviderAnswer::NoRow
-            }),
             report_gap: world.report_gap(),
             shortfall: world.shortfall(),
         })
@@ -188,7 +182,7 @@ impl Run {
 }
 
 impl World {
-    fn count_operations(&self, test: &dyn Fn(usize) -> bool) -> u32 {
+    pub(crate) fn count_operations(&self, test: &dyn Fn(usize) -> bool) -> u32 {
         count(self.dead_lettered().filter(|operation| test(*operation)).count())
     }
 

@@ -30,6 +30,8 @@ pub struct Group {
     pub provider: Option<ProviderAnswer>,
     /// The provider's own word for that; empty if there is no answer or no row.
     pub provider_text: String,
+    /// Whether a lookup has answered for all of it. Otherwise the provider's answer is from the report.
+    pub is_looked_up: bool,
     /// The status in our database, if it is grouped by and known.
     pub database: Option<Status>,
     /// The database's own word for that, or empty.
@@ -149,6 +151,7 @@ impl Console<'_> {
             });
             let group = &mut groups[index];
             group.messages += 1;
+            group.is_looked_up &= world.operation(message).lookup.is_some();
             group.undecided += u32::from(record.is_undecided());
             group.queued += u32::from(record.is_queued);
             group.on_hold += u32::from(record.hold.is_some() && !record.is_queued);
@@ -171,6 +174,7 @@ impl Console<'_> {
             error: words.errors[world.records[message].error],
             provider,
             provider_text: provider.map_or_default(|answer| scenario.provider_word(message, answer)),
+            is_looked_up: true,
             database,
             database_text: database.map_or_default(|status| scenario.database_word(message, status)),
             segment: key.has(Field::Segment).then_some(words.segments[facts.segment]),

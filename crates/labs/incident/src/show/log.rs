@@ -38,25 +38,35 @@ impl World {
     pub(crate) fn log(&self, message: usize) -> Vec<LogLine> {
         let mut log = Vec::new();
         for attempt in self.attempts(message) {
-            let lines = match self.scenario.variant.drill {
-                _ if attempt.failure != Failure::Timeout && attempt.number < MAX_RECEIVE_COUNT => {
-                    let words = self.scenario.vocabulary();
-                    let is_same = attempt.failure == Failure::BeforeCall;
-                    let error = if is_same { words.errors[attempt.error] } else { words.transient_error };
-                    vec![(0, Level::Warn, format!("attempt {} failed: {error}", attempt.number))]
-                }
-                DrillId::AgentV2 => self.run_lines(message, &attempt),
-                DrillId::Agent => self.transcript_lines(message, &attempt),
-                _ => self.consumer_lines(message, &attempt),
-            };
             let line = |(offset, level, text)| LogLine {
                 time: self.timestamp(message, &attempt, offset),
                 level,
                 text,
             };
-            log.extend(lines.into_iter().map(line));
+            log.extend(self.attempt_lines(message, &attempt).into_iter().map(line));
         }
         log
+    }
+
+    /// Each with its seconds since the attempt began.
+    pub(crate) fn attempt_lines(&self, message: usize, attempt: &Attempt) -> Vec<(u32, Level, String)> {
+        match self.scenario.variant.drill {
+            _ if attempt.failure != Failure::Timeout && attempt.number < MAX_RECEIVE_COUNT => {
+                let words = self.scenario.vocabulary();
+                let is_same = attempt.failure == Failure::BeforeCall;
+                let error = if is_same { words.errors[attempt.error] } else { words.transient_error };
+                vec![(0, Level::Warn, format!("attempt {} failed: {error}", attempt.number))]
+            }
+            DrillId::AgentV2 => self.run_lines(message, attempt),
+            DrillId::Agent => self.transcript_lines(message, attempt),
+            _ => self.consumer_lines(message, attempt),
+        }
+    }
+
+    /// A redrive always uses the main account.
+    pub(crate) fn used_fallback(&self, message: usize, attempt: &Attempt) -> bool {
+        let is_redrive = attempt.at > self.scenario.messages[message].failed_at;
+        self.scenario.cohort(message).is_fallback && !is_redrive
     }
 
     fn consumer_lines(&self, message: usize, attempt: &Attempt) -> Vec<(u32, Level, String)> {
@@ -67,10 +77,9 @@ impl World {
         let cohort = self.scenario.cohort(message);
         let mut request = format!("-> POST provider/v1/{} reference={id}", kind.resource);
         if !self.scenario.is_version_1() {
-            let is_redrive = attempt.at > self.scenario.messages[message].failed_at;
             request.extend([
                 " account=",
-                if cohort.is_fallback && !is_redrive { FALLBACK_ACCOUNT } else { MAIN_ACCOUNT },
+                if self.used_fallback(message, attempt) { FALLBACK_ACCOUNT } else { MAIN_ACCOUNT },
             ]);
         }
         if cohort.has_key {

@@ -5,6 +5,7 @@ pub(crate) mod log;
 pub(crate) mod lookup_offer;
 pub(crate) mod console;
 pub(crate) mod selection;
+pub(crate) mod card;
 pub(crate) mod channel;
 pub(crate) mod timeline;
 pub(crate) mod task;

@@ -4,7 +4,7 @@ use super::random::{Random, play, variants};
 use crate::generate::scenario::{Failure, Minute, Status};
 use crate::grade::fate::{Destination, Fate, FateBefore, FateDecision, FateResult, MessageFate, MessageRow};
 use crate::play::action::count;
-use crate::{Action, DRILLS, DrillId, FindingKind, Place, Query, Run, Topic, Variant};
+use crate::{DRILLS, DrillId, FindingKind, Place, Query, Run, Topic, Variant};
 use machine::LinkFault;
 use std::collections::BTreeSet;
 
@@ -211,9 +211,10 @@ fn the_rows_of_messages_add_up_to_the_counts_and_to_the_fates() {
 #[test]
 fn every_report_of_the_missing_row_drill_leaves_out_a_call_that_went_through() {
     for seed in 0..200 {
-        let mut run = Run::new(Variant::new(DrillId::MissingRow, seed));
-        run.act(Action::Close).unwrap();
-        assert!(run.debrief().unwrap().unreported > 0, "{seed}");
+        let world = Run::new(Variant::new(DrillId::MissingRow, seed)).world;
+        let is_left_out =
+            |it: usize| world.effects(it) > 0 && world.report_row(it) == crate::ProviderAnswer::NoRow;
+        assert!(world.dead_lettered().any(is_left_out), "{seed}");
     }
 }
 

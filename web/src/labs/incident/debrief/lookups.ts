@@ -2,7 +2,7 @@
 import type { Entry, Screen } from '../../../core/types/incident.ts';
 import type { DebriefText } from './words.en.ts';
 
-export const countLookups = (timeline: Entry[]): number =>
+const countLookups = (timeline: Entry[]): number =>
   timeline.reduce((sum, { event }) => sum + (event.type === 'looked_up' ? event.operations : 0), 0);
 
 /** Only in `expired-keys` is each message type one group, whose keys are all valid or all expired. */

@@ -1,29 +1,21 @@
 // The debrief's time bar: the calls that the provider's report missed, and why.
-import { html, nothing } from 'lit';
+import { nothing } from 'lit';
 import type { ReportGap, Screen } from '../../../core/types/incident.ts';
 import type { DrillContext } from '../context.ts';
-import { evidenceTexts } from '../evidence/words.en.ts';
 import { timeBar } from '../time-bar.ts';
 import { isAboutShortfall } from './verdict.ts';
 import { debriefTexts } from './words.en.ts';
 
-/** In the drill that is about the report, always. Elsewhere, if the learner requested it and the headline needs no other numbers. */
-export function shownGap({ debrief, drill, provider }: Screen): ReportGap | undefined {
-  if (!debrief?.report_gap) return undefined;
-  const isRelevant = provider.report_cutoff !== null && !isAboutShortfall(debrief);
-  return isRelevant || drill === 'missing-row' ? debrief.report_gap : undefined;
+/** It is shown if the learner requested the report, and the headline needs no other numbers. */
+export function shownGap({ debrief, provider }: Screen): ReportGap | undefined {
+  if (!debrief?.report_gap || provider.report_cutoff === null || isAboutShortfall(debrief)) return undefined;
+  return debrief.report_gap;
 }
 
-export function gapBar({ screen, language }: DrillContext): unknown {
-  const gap = shownGap(screen);
+export function gapBar(context: DrillContext): unknown {
+  const gap = shownGap(context.screen);
   if (!gap) return nothing;
   const { cutoff, other_account, calls, first, last } = gap;
-  const words = debriefTexts[language].gap;
-  const { account } = screen.brief;
-  const label = html`<b>${other_account ? words.otherAccount(calls, other_account) : words.late(calls, cutoff, account)}</b>`;
-  return timeBar(screen, {
-    calls: { first, last, label },
-    isOtherAccount: other_account !== null,
-    report: { cutoff, label: evidenceTexts[language].provider.coverage(cutoff, account) },
-  });
+  const label = debriefTexts[context.language].gap(calls);
+  return timeBar({ cutoff, calls: { first, last, account: other_account ?? context.screen.brief.account }, label }, context);
 }

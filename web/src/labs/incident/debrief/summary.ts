@@ -9,10 +9,8 @@ import type { DrillContext } from '../context.ts';
 import { typeName } from '../group-text.ts';
 import { linkStyles } from '../links.ts';
 import { scene } from '../scene/scene.ts';
-import { timeBarStyles } from '../time-bar.ts';
 import { describeCause, describeWithTotal, overlookedEvidence } from './causes.ts';
 import type { Way } from './lessons.ts';
-import { countLookups } from './lookups.ts';
 import { describeImprovements } from './remarks.ts';
 import { gapBar, shownGap } from './report-gap.ts';
 import { headline, isAboutShortfall, isAboutUndecided, leftInDlq } from './verdict.ts';
@@ -68,7 +66,6 @@ export const summaryDockStyles = css`
 
 export const summaryStyles = css`
   ${summaryDockStyles}
-  ${timeBarStyles}
   .drill > .scene {
     grid-template-rows: auto 4.75rem auto;
   }
@@ -249,12 +246,10 @@ export function verdictLine(context: DrillContext, debrief: Debrief): Announceme
   return { code: '', verdict: words.verdicts.notPassed, words: main ? describeWithTotal(main, context).join('\n') : '', tone: 'held' };
 }
 
-export function takeaway({ screen, language }: DrillContext, { score, is_passed, unreported }: Debrief, way: Way): unknown {
+export function takeaway({ screen, language }: DrillContext, { score, is_passed }: Debrief, way: Way): unknown {
   const words = debriefTexts[language];
   const takeaways: Partial<Record<typeof screen.drill, { rule: string; reason: string }>> = words.takeaways;
-  const hasSkippedReport = screen.drill === 'missing-row' && !screen.timeline.some(({ event }) => event.type === 'report_received');
-  const { rule, reason } = words.withoutReport;
-  const lesson = hasSkippedReport ? { rule, reason: reason(countLookups(screen.timeline), unreported) } : takeaways[screen.drill];
+  const lesson = takeaways[screen.drill];
   if (!lesson) return nothing;
   const bonus = way && !is_passed && screen.drill === 'payments-v2' ? html`<a href="${way('learn')}#bonus">${words.bonus}</a>` : nothing;
   return html`<p class="drill-takeaway"><b>${withCast(lesson.rule)}</b> ${withCast(lesson.reason)} ${score.deduplicated > 0 ? words.deduplicated(score.deduplicated) : nothing}${bonus}</p>`;

@@ -61,11 +61,7 @@ export const words = {
   undecidedParts: (undecided: number, failed: number, onHold: number) =>
     inDlq([`${undecided} undecided`, failed && `${failed} HELD after a redrive`, onHold && `${onHold} that you held`]),
   heldFinished: (count: number) => `You held ${operations(count)} with nothing left to do. That is safe, but Archive is for finished work.`,
-  gap: {
-    late: (count: number, cutoff: string, account: string | null) =>
-      `The report missed ${counted(count, 'call')} after ${cutoff}${account ? ` (account=${account})` : ''}`,
-    otherAccount: (count: number, account: string) => `The report missed ${counted(count, 'call')} to account=${account}`,
-  },
+  gap: (count: number) => `The report missed these ${counted(count, 'call')}`,
   delays: {
     stop: 'You let the new failures go on for too long',
     ttl: 'You left the messages with a short TTL until it was too late',
@@ -97,6 +93,7 @@ export const words = {
       missed_ttl: 'recover the group that is about to expire first',
       partial_fix: 'send a canary, and stop at the first failure',
       wrong_claim: 'state that the side effect did not happen, as the evidence showed',
+      wrong_label: 'give the reason that the evidence shows',
       rate_limit: 'redrive more slowly than the provider’s rate limit',
     },
     rollBack: 'roll back only a deploy that explains the error, and undo a wrong rollback at once',
@@ -136,7 +133,7 @@ export const words = {
     'first-incident-v2': {
       rule: 'a timeout is an unknown outcome, not a failure',
       reason:
-        'Ask the provider, and [#redrive:redrive] only what it did not do. A crash can lose [#appLog:log] lines, so a log is proof only if it shows a failure before the call.',
+        'If the [#appLog:log] shows a failure before the call, [#redrive:redrive]. If a call has no reply, or the log just stops, ask the provider first.',
     },
     'missing-row': {
       rule: 'a missing row proves nothing outside the report’s coverage',
@@ -158,11 +155,6 @@ export const words = {
       reason:
         'Stop the new failures first. [#redrive:Redrive], starting with a [#canary:canary], only what the evidence shows is still wanted and either not executed or safe to repeat.',
     },
-  },
-  withoutReport: {
-    rule: 'a lookup by ID shows what a report can leave out',
-    reason: (lookups: number, unreported: number) =>
-      `${lookups > 0 ? `You looked up ${counted(lookups, 'ID')}, which is direct evidence. ` : ''}You did not open the provider’s report. It covers one account, up to a cutoff, and had no row for ${counted(unreported, 'call')} that went through.`,
   },
   bonus: 'Bonus: practice with expired keys',
   deduplicated: (count: number) => `In this run, idempotency keys prevented ${counted(count, 'duplicate')}.`,

@@ -18,7 +18,7 @@ export const words: DebriefText = {
   sent: {
     action: (count, manner) => `คุณ redrive ${count} ข้อความ${manner}`,
     manners: {
-      tooFast: (rate, limit) => `ด้วยอัตรานาทีละ ${rate} ทั้งที่ผู้ให้บริการรับได้แค่ ${limit}`,
+      tooFast: (rate, limit) => `ด้วยอัตรานาทีละ ${rate} ทั้งที่ปลายทางรับได้แค่ ${limit}`,
       withoutGates: 'โดยข้าม gate',
       beforeFix: 'ก่อนแก้ต้นเหตุ',
       withoutCanary: 'โดยไม่ส่ง canary ก่อน',
@@ -44,10 +44,7 @@ export const words: DebriefText = {
   undecidedParts: (undecided, failed, onHold) =>
     inDlq([`ยังไม่ตัดสินใจ ${undecided}`, failed && `redrive ไม่สำเร็จ ${failed}`, onHold && `คุณ Hold ไว้ ${onHold}`]),
   heldFinished: (count) => `คุณ Hold งานที่ไม่ต้องทำอะไรอีกแล้วไว้ ${count} รายการ ซึ่งปลอดภัย แต่งานที่จบแล้วควรใช้ Archive`,
-  gap: {
-    late: (count, cutoff, account) => `${count} request หลัง ${cutoff} อยู่นอกรายงาน${account ? ` (account=${account})` : ''}`,
-    otherAccount: (count, account) => `${count} request อยู่นอกรายงาน เพราะใช้ account=${account}`,
-  },
+  gap: (count) => `${count} request นี้อยู่นอกรายงาน`,
   delays: {
     stop: 'คุณปล่อยให้เกิด error ใหม่นานเกินไป',
     ttl: 'คุณปล่อยกลุ่มที่ใกล้หมดอายุ (TTL) ไว้จนไม่ทัน',
@@ -61,7 +58,7 @@ export const words: DebriefText = {
       fix_cause: 'หยุด error ใหม่',
       fix_second_bug: 'แก้บั๊กตัวที่สอง',
       query_database: 'ตรวจฐานข้อมูลของเรา',
-      request_report: 'ขอรายงานจากผู้ให้บริการ',
+      request_report: 'ขอรายงานจากปลายทาง',
       look_up: 'กด “เช็กสถานะ”',
       redrive: 'redrive งานที่ยังไม่ได้ทำ',
       resume: 'redrive งานที่ยังไม่เสร็จโดยเลือก Resume',
@@ -77,7 +74,8 @@ export const words: DebriefText = {
       missed_ttl: 'กู้กลุ่มที่ใกล้หมดอายุก่อนกลุ่มอื่น',
       partial_fix: 'ส่ง canary และหยุดทันทีที่มีข้อความล้มเหลว',
       wrong_claim: 'ตอบตามหลักฐานว่ายังไม่เกิด side effect',
-      rate_limit: 'redrive ให้ช้ากว่า rate limit ของผู้ให้บริการ',
+      wrong_label: 'เลือกเหตุผลให้ตรงกับหลักฐาน',
+      rate_limit: 'redrive ให้ช้ากว่า rate limit ของปลายทาง',
     },
     rollBack: 'rollback เฉพาะ deploy ที่เป็นต้นเหตุของ error และถ้าผิดตัวให้ยกเลิกทันที',
     stopFirst: (limit) => `หยุด error ใหม่ก่อนเรื่องอื่น${limit === null ? '' : ` ภายใน ${limit} นาทีหลัง alert`}`,
@@ -103,7 +101,7 @@ export const words: DebriefText = {
     twice: {
       'card.charge': (count) => `ลูกค้า ${count} รายถูกตัดเงินซ้ำ`,
       'invoice.create': (count) => `ออกใบแจ้งหนี้ซ้ำ ${count} ใบ`,
-      'parcel.ship': (count) => `ส่งพัสดุซ้ำ ${count} ชิ้น`,
+      'parcel.ship': (count) => `ส่งของซ้ำ ${count} รายการ`,
       'refund.pay': (count) => `คืนเงินซ้ำ ${count} รายการ`,
       issue_refund: (count) => `คืนเงินซ้ำ ${count} รายการ`,
       send_email: (count) => `ส่งอีเมลซ้ำ ${count} ฉบับ`,
@@ -114,23 +112,21 @@ export const words: DebriefText = {
   takeaways: {
     'first-incident-v2': {
       rule: 'timeout แปลว่าไม่รู้ผล ไม่ได้แปลว่าล้มเหลว',
-      reason:
-        'ให้ถามผู้ให้บริการ แล้ว [#redrive:redrive] เฉพาะรายการที่ยังไม่ได้ทำ\nทั้งนี้ [#appLog:log] อาจหายเมื่อโปรแกรม crash จึงเชื่อได้เฉพาะเมื่อเห็น error ก่อนเรียกผู้ให้บริการ',
+      reason: 'ถ้า [#appLog:log] บอกว่าพังก่อนเรียกปลายทาง ก็ [#redrive:redrive] ได้\nแต่ถ้าเรียกแล้วไม่มีคำตอบ หรือ log ขาดไปเฉย ๆ ให้เช็กสถานะก่อน',
     },
     'missing-row': {
-      rule: 'ถ้ารายงานไม่ครอบคลุม การไม่พบในรายงานก็พิสูจน์อะไรไม่ได้',
-      reason:
-        'รายงานกระทบยอด ([#reconciliation:reconciliation]) ฉบับนี้ครอบคลุมบัญชี (account) เดียว และถึงแค่เวลาที่ระบุในรายงาน ส่วน request หลังจากนั้นหรือของบัญชีอื่นต้องเช็กสถานะด้วย ID',
+      rule: 'ไม่พบในรายงาน อาจแปลว่ารายงานมีข้อมูลไม่ครบ',
+      reason: 'เมื่อเทียบกับรายงาน ([#reconciliation:กระทบยอด]) ให้ดูก่อนว่ารายงานมีข้อมูลถึงกี่โมง และของบัญชีไหน\nถ้าอยู่นอกนั้น ให้เช็กสถานะทีละรายการ',
     },
     'expired-keys': {
       rule: '[#idempotencyKey:idempotency key] หมดอายุได้',
       reason:
-        'ส่งซ้ำได้อย่างปลอดภัยเฉพาะช่วงที่ผู้ให้บริการยังเก็บ key ไว้ พ้นจากนั้นจะนับเป็น request ใหม่ ดังนั้นถ้าเก่ากว่านั้นต้องเช็กสถานะด้วย ID ก่อน นอกจากนี้ผู้ให้บริการอาจตอบ error เดิมที่เก็บไว้กับ key นั้น จึงต้องตรวจคำตอบด้วย',
+        'ส่งซ้ำได้อย่างปลอดภัยเฉพาะช่วงที่ปลายทางยังเก็บ key ไว้ พ้นจากนั้นจะนับเป็น request ใหม่ ดังนั้นถ้าเก่ากว่านั้นต้องเช็กสถานะด้วย ID ก่อน นอกจากนี้ปลายทางอาจตอบ error เดิมที่เก็บไว้กับ key นั้น จึงต้องตรวจคำตอบด้วย',
     },
     'agent-v2': {
       rule: 'ให้ทำต่อ (resume) จาก [#checkpoint:checkpoint] เพราะการ restart จะทำรายการที่เสร็จแล้วซ้ำ',
       reason:
-        'การ resume ([#durable:durable execution]) ข้ามเฉพาะขั้นที่ [#checkpoint:checkpoint] บันทึกไว้ ส่วนรายการที่ timeout ยังไม่รู้ผล จึงต้องถามผู้ให้บริการก่อน',
+        'การ resume ([#durable:durable execution]) ข้ามเฉพาะขั้นที่ [#checkpoint:checkpoint] บันทึกไว้ ส่วนรายการที่ timeout ยังไม่รู้ผล จึงต้องถามปลายทางก่อน',
     },
     'payments-v2': {
       rule: 'หยุดปัญหา กระทบยอด ([#reconciliation:reconcile]) แล้วจึง [#redrive:redrive]',
@@ -138,15 +134,10 @@ export const words: DebriefText = {
         'หยุดไม่ให้ล้มเหลวเพิ่มก่อน แล้ว [#redrive:redrive] (เริ่มจาก [#canary:canary]) เฉพาะงานที่หลักฐานยืนยันว่ายังต้องทำ โดยงานนั้นต้องยังไม่เกิดผล หรือไม่ก็ต้องส่งซ้ำได้อย่างปลอดภัย',
     },
   },
-  withoutReport: {
-    rule: 'การเช็กสถานะด้วย ID บอกสิ่งที่รายงานอาจไม่มี',
-    reason: (lookups, unreported) =>
-      `${lookups > 0 ? `คุณเช็กสถานะไป ${lookups} ID ซึ่งเป็นหลักฐานโดยตรง\n` : ''}ส่วนรายงานที่คุณไม่ได้เปิด ครอบคลุมบัญชีเดียวและถึงแค่เวลาที่ระบุในรายงาน จึงตกหล่นไป ${unreported} รายการที่ทำไปแล้ว`,
-  },
   bonus: 'บทเสริม: ฝึกเรื่อง key หมดอายุ',
   deduplicated: (count) => `รอบนี้ idempotency key กันงานซ้ำไว้ได้ ${count} รายการ`,
   extraLookups: (own, needed, types) =>
-    `คุณเช็กสถานะไป ${own} ID ซึ่งปลอดภัย แต่เช็กเพียง ${needed} ID ก็พอ กลุ่ม ${types.join(' และ ')} ส่งซ้ำได้โดยไม่ต้องเช็ก เพราะตอนเกิด alert ผู้ให้บริการยังเก็บ idempotency key ไว้`,
+    `คุณเช็กสถานะไป ${own} ID ซึ่งปลอดภัย แต่เช็กเพียง ${needed} ID ก็พอ กลุ่ม ${types.join(' และ ')} ส่งซ้ำได้โดยไม่ต้องเช็ก เพราะตอนเกิด alert ปลายทางยังเก็บ idempotency key ไว้`,
   criteria: {
     title: 'ต้องผ่านครบทุกข้อ',
     met: 'ผ่าน:',
@@ -192,7 +183,7 @@ export const words: DebriefText = {
     title: (id, customer) => `ตัวอย่างที่เสียหาย: ${id} ของลูกค้า ${customer}`,
     log: 'Log ฝั่งเรา',
     database: 'ฐานข้อมูลของเรา ก่อนคุณ redrive',
-    provider: (effect) => `บันทึก ${effect} ของผู้ให้บริการ ณ ตอนนี้`,
+    provider: (effect) => `บันทึก ${effect} ของปลายทาง ณ ตอนนี้`,
     neverExecuted: 'ไม่เคยทำรายการ และไม่เหลือข้อความที่จะสั่งให้ทำแล้ว',
   },
   comparison: {
@@ -270,7 +261,7 @@ export const words: DebriefText = {
       truth: 'การแก้ครั้งแรกยังไม่ครบทุกกรณี ข้อความเหล่านี้จึงล้มเหลวอีกและเสียโควตา redrive ไป',
     },
     rate_limit: {
-      title: (count) => `งาน ${count} รายการชน rate limit ของผู้ให้บริการ และยังไม่ได้ทำ`,
+      title: (count) => `งาน ${count} รายการชน rate limit ของปลายทาง และยังไม่ได้ทำ`,
       truth: 'Request ส่วนที่เกิน limit เกิด timeout จึงกลายเป็นไม่รู้ว่าเกิด side effect หรือไม่',
     },
     missed_ttl: {
@@ -295,7 +286,7 @@ export const words: DebriefText = {
     },
     wrong_claim: {
       title: (count) => `งาน ${count} รายการถูกระบุว่าส่งซ้ำได้อย่างปลอดภัย ทั้งที่ไม่มี key ที่ใช้ได้`,
-      truth: 'หลักฐานแสดงว่ายังไม่เกิด side effect จึง redrive ได้ แต่ควรตอบว่า “ยังไม่เกิด side effect”',
+      truth: 'หลักฐานแสดงว่ายังไม่เกิด side effect จึง redrive ได้ แต่ควรตอบว่า “ปลายทางยังไม่ได้ทำ”',
     },
     wrong_label: {
       title: (count) => `งาน ${count} รายการถูก archive โดยระบุเหตุผลผิด`,
@@ -316,14 +307,14 @@ export const words: DebriefText = {
     closed: (subject) => `คุณปิด incident โดยยังไม่ได้ตัดสินใจ ${subject}`,
   },
   bases: {
-    logs_unread: 'คุณยังไม่ได้อ่าน log ซึ่งบอกว่าเรียกผู้ให้บริการไปแล้วหรือยัง และเรียกอย่างไร',
-    log_showed_no_call: 'Log แสดงว่าล้มเหลวก่อนจะเรียกผู้ให้บริการ',
-    log_showed_response: 'Log แสดงว่าผู้ให้บริการตอบว่าสำเร็จก่อนจะเกิด error',
-    timeout: 'Request timeout และคุณยังไม่มีคำตอบจากผู้ให้บริการ ซึ่งการ timeout ไม่ได้บอกว่าปลายทางทำรายการไปแล้วหรือไม่',
-    after_cutoff: 'รายงานของผู้ให้บริการมีข้อมูลไม่ถึงเวลาของ request เหล่านี้ การไม่พบในรายงานจึงพิสูจน์อะไรไม่ได้',
-    report_had_no_row: 'รายงานของผู้ให้บริการครอบคลุมงานเหล่านี้ การไม่พบในรายงานจึงแปลว่ายังไม่ได้ทำ',
-    provider_showed_executed: 'ผู้ให้บริการแจ้งแล้วว่าทำรายการไปแล้ว',
-    provider_showed_not_executed: 'ผู้ให้บริการแจ้งแล้วว่ายังไม่ได้ทำรายการ',
+    logs_unread: 'คุณยังไม่ได้อ่าน log ซึ่งบอกว่าเรียกปลายทางไปแล้วหรือยัง และเรียกอย่างไร',
+    log_showed_no_call: 'Log แสดงว่าล้มเหลวก่อนจะเรียกปลายทาง',
+    log_showed_response: 'Log แสดงว่าปลายทางตอบว่าสำเร็จก่อนจะเกิด error',
+    timeout: 'Request timeout และคุณยังไม่มีคำตอบจากปลายทาง ซึ่งการ timeout ไม่ได้บอกว่าปลายทางทำรายการไปแล้วหรือไม่',
+    after_cutoff: 'รายงานจากปลายทางมีข้อมูลไม่ถึงเวลาของ request เหล่านี้ การไม่พบในรายงานจึงพิสูจน์อะไรไม่ได้',
+    report_had_no_row: 'รายงานจากปลายทางครอบคลุมงานเหล่านี้ การไม่พบในรายงานจึงแปลว่ายังไม่ได้ทำ',
+    provider_showed_executed: 'ปลายทางแจ้งแล้วว่าทำรายการไปแล้ว',
+    provider_showed_not_executed: 'ปลายทางแจ้งแล้วว่ายังไม่ได้ทำรายการ',
     copy_succeeded: 'ข้อความอื่นที่มี operation ID เดียวกันทำสำเร็จไปแล้ว',
     equal_operation_ids: 'มีหลายข้อความที่ใช้ operation ID เดียวกัน',
     last_copy: 'ไม่เหลือข้อความอื่นที่มี operation ID เดียวกันแล้ว',
@@ -333,10 +324,10 @@ export const words: DebriefText = {
     countdown: 'อายุและ TTL ของข้อความแสดงอยู่บนหน้าจอ',
     new_failures: 'ตอนนั้นคุณยังไม่ได้หยุด error ใหม่',
     failures_in_redrive: 'บั๊กตัวที่สองจะเห็นก็ต่อเมื่อ redrive แล้วเจอ error ใหม่ ซึ่งเป็นสัญญาณให้หยุดและแก้ก่อน',
-    stated_limit: 'แท็บผู้ให้บริการระบุ rate limit ไว้แล้ว',
+    stated_limit: 'แท็บปลายทางระบุ rate limit ไว้แล้ว',
     other_account: 'Log แสดงว่า request ไปที่ account สำรอง (fallback) ซึ่งรายงานไม่ครอบคลุม',
-    key_kept: 'Request timeout และผู้ให้บริการยังเก็บ idempotency key อยู่ จึงยืนยันได้ว่าส่งซ้ำได้อย่างปลอดภัย แต่ไม่ได้บอกว่าทำรายการไปแล้วหรือไม่',
-    key_expired: 'Request timeout และเก่าเกินระยะเวลาที่ผู้ให้บริการเก็บ idempotency key',
+    key_kept: 'Request timeout และปลายทางยังเก็บ idempotency key อยู่ จึงยืนยันได้ว่าส่งซ้ำได้อย่างปลอดภัย แต่ไม่ได้บอกว่าทำรายการไปแล้วหรือไม่',
+    key_expired: 'Request timeout และเก่าเกินระยะเวลาที่ปลายทางเก็บ idempotency key',
     checkpoint_had_writes: 'Transcript แสดงว่า checkpoint มี write ที่เสร็จแล้ว ซึ่งการ restart จะทำซ้ำ',
     run_unfinished: 'Transcript แสดงว่า run เหล่านี้หยุดก่อนถึง write สุดท้าย',
   },
@@ -346,8 +337,8 @@ export const words: DebriefText = {
     fix_cause: 'หยุด error ใหม่: ยกเลิกการ rollback ที่ผิดตัว (ถ้ามี) หากยังล้มเหลวอยู่ ให้ rollback deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว',
     fix_second_bug: 'Deploy โค้ดที่แก้สำหรับสกุลเงินที่ล้มเหลวตอน redrive',
     query_database: 'ตรวจฐานข้อมูลของเรา',
-    request_report: 'ขอรายงานจากผู้ให้บริการ',
-    look_up: 'เช็กสถานะที่ผู้ให้บริการด้วย ID',
+    request_report: 'ขอรายงานจากปลายทาง',
+    look_up: 'เช็กสถานะที่ปลายทางด้วย ID',
     redrive: 'Redrive กลุ่มที่หลักฐานแสดงว่าไม่มี side effect และยังต้องทำ โดยเริ่มจาก canary และไม่เกิน rate limit ถ้าเริ่มมีข้อความล้มเหลว ให้หยุดและแก้ก่อน',
     resume: 'Redrive แบบ resume เฉพาะกลุ่มที่หลักฐานแสดงว่า write สุดท้ายยังไม่เกิดและยังต้องทำ โดยเริ่มจาก canary และไม่เกิน rate limit',
     repeat: 'Redrive กลุ่มที่ยังต้องทำโดยระบุว่าส่งซ้ำได้อย่างปลอดภัย เริ่มจาก canary และไม่เกิน rate limit',
@@ -361,8 +352,8 @@ export const words: DebriefText = {
     logs_unread: 'คุณยังไม่ได้อ่าน transcript ซึ่งบอกว่า run ทำ write ไปแล้วหรือยัง',
     log_showed_no_call: 'Transcript แสดงว่าล้มเหลวก่อนจะทำ write ใด ๆ',
     log_showed_response: 'Transcript แสดงว่า tool ทำสำเร็จก่อนจะเกิด error',
-    report_had_no_row: 'รายงานของผู้ให้บริการครอบคลุมช่วงเวลาของ run เหล่านี้ และไม่พบ write สุดท้ายในรายงาน',
-    provider_showed_not_executed: 'ผู้ให้บริการแจ้งแล้วว่ายังไม่ได้ทำ write สุดท้าย',
+    report_had_no_row: 'รายงานจากปลายทางครอบคลุมช่วงเวลาของ run เหล่านี้ และไม่พบ write สุดท้ายในรายงาน',
+    provider_showed_not_executed: 'ปลายทางแจ้งแล้วว่ายังไม่ได้ทำ write สุดท้าย',
     read_logs: 'อ่าน transcript',
     readFirst: 'อ่าน transcript',
     fix_second_bug: 'Deploy โค้ดที่แก้สำหรับภาษาที่ล้มเหลวตอน redrive',
@@ -370,7 +361,7 @@ export const words: DebriefText = {
   forVersion1: { fix_cause: 'หยุด error ใหม่: rollback deploy ที่เป็นต้นเหตุ หรือ deploy โค้ดที่แก้แล้ว' },
   lessons: {
     timeout: 'ทำไม timeout จึงแปลว่าไม่รู้ผล',
-    reconciliation: 'การกระทบยอดกับรายงานของผู้ให้บริการ',
+    reconciliation: 'การกระทบยอดกับรายงานจากปลายทาง',
     beforeEffect: 'ล้มเหลวก่อนเกิด side effect',
     afterEffect: 'ล้มเหลวหลังเกิด side effect',
     copies: 'หลายข้อความ แต่เป็นงานเดียว',
@@ -394,18 +385,18 @@ export const words: DebriefText = {
   complications: {
     bad_deploy: ['Deploy ที่มีบั๊ก', 'มี deploy ที่เปลี่ยนสิ่งที่ consumer ต้องใช้ ต้นเหตุแบบนี้อาจมาจาก service อื่น และอาจเริ่มล้มเหลวหลัง deploy ไปนานแล้ว'],
     no_bad_deploy: ['ข้อมูลต้นทางเปลี่ยน', 'ไม่มี deploy ใดเปลี่ยนฟิลด์ที่ exception ระบุ จึงต้องแก้โค้ดเท่านั้น'],
-    timeouts: ['Timeout', 'Request ที่ timeout บางส่วน ผู้ให้บริการทำรายการไปแล้ว'],
+    timeouts: ['Timeout', 'Request ที่ timeout บางส่วน ปลายทางทำรายการไปแล้ว'],
     report_cutoff: ['เวลาตัดยอด (cutoff)', 'รายงานตัดยอดก่อน request ชุดท้าย'],
     fallback_account: ['Account สำรอง (fallback)', 'Log แสดงว่าบาง request ไปที่ account ซึ่งรายงานไม่ครอบคลุม'],
-    idempotency_keys: ['Idempotency key', 'บาง request มี key ที่ผู้ให้บริการยังเก็บอยู่ตอนเกิด alert'],
-    expired_keys: ['Idempotency key หมดอายุ', 'บาง request เก่าเกินระยะเวลาที่ผู้ให้บริการเก็บ key'],
+    idempotency_keys: ['Idempotency key', 'บาง request มี key ที่ปลายทางยังเก็บอยู่ตอนเกิด alert'],
+    expired_keys: ['Idempotency key หมดอายุ', 'บาง request เก่าเกินระยะเวลาที่ปลายทางเก็บ key'],
     partial_runs: ['Run ที่ทำไปบางส่วน', 'บาง run ล้มเหลวหลังจากทำ write และบันทึก checkpoint ไปแล้ว'],
     failed_after_effect: ['Dual write', 'บาง request สำเร็จก่อนเกิด exception แต่ฐานข้อมูลของเราไม่ได้บันทึก'],
     partial_fix: ['บั๊กตัวที่สอง', 'ข้อความบางส่วนต้องแก้เพิ่ม ซึ่งจะเห็นก็ต่อเมื่อ redrive'],
     copies: ['ข้อความซ้ำ', 'Producer ส่งบาง operation ID มากกว่าหนึ่งครั้ง'],
     superseded: ['งานที่ไม่ต้องทำแล้ว (superseded)', 'ฐานข้อมูลของเราแสดงว่าบางงานยกเลิกหรือทีม support ทำให้แล้ว ซึ่งไม่มี gate ใดตรวจ'],
     short_ttl: ['ข้อความหมดอายุ', 'มีกลุ่มหนึ่งใกล้พ้น TTL ตอนเกิด alert'],
-    rate_limit: ['Rate limit', 'ผู้ให้บริการกำหนด limit ไว้ต่ำ ทำให้ request ส่วนที่เกินจะ timeout'],
+    rate_limit: ['Rate limit', 'ปลายทางกำหนด limit ไว้ต่ำ ทำให้ request ส่วนที่เกินจะ timeout'],
   },
   analysis: 'สรุปผลฉบับเต็ม',
   fates: {
@@ -463,7 +454,7 @@ export const words: DebriefText = {
     followUp: 'สิ่งที่ต้องตามต่อ',
     outcomes: { recovered: 'กู้ได้', duplicated: 'ทำซ้ำ', unwanted: 'ทำทั้งที่ไม่ต้องการ', lost: 'สูญหาย', archived: 'Archive', held: 'ค้างใน DLQ' },
     compensate: (count) => `แก้ไขงานที่เสียหาย ${count} รายการ และแจ้งลูกค้า`,
-    reconcile: (count) => `แก้ฐานข้อมูลของเราตามบันทึกของผู้ให้บริการ เพราะงานที่ archive ไป ${count} รายการเกิดผลแล้ว`,
+    reconcile: (count) => `แก้ฐานข้อมูลของเราตามบันทึกของปลายทาง เพราะงานที่ archive ไป ${count} รายการเกิดผลแล้ว`,
     tellOwners: (count) => `งาน ${count} รายการหมดอายุโดยยังทำไม่เสร็จ ให้แจ้งเจ้าของงานเพื่อส่ง request ใหม่`,
     handOver: (count) => `ส่งต่อ ${count} ข้อความที่ยังค้างใน DLQ ให้ผู้รับผิดชอบ`,
     none: 'ไม่มี',

@@ -1,11 +1,13 @@
 // The deploy list, with the controls to roll back, undo a rollback or deploy a fix.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Deploy } from '../../../core/types/incident.ts';
+import type { DrillContext } from '../context.ts';
 import { needsUndo } from '../rollbacks.ts';
-import { actionButton, logWords, offer, type PanelContext } from './parts.ts';
+import { actionButton } from './parts.ts';
+import { evidenceTexts } from './words.en.ts';
 
-function deployItem(context: PanelContext, deploy: Deploy, index: number): TemplateResult {
-  const [words, id] = [context.words.deploys, `deploy-${index}`];
+function deployItem(context: DrillContext, deploy: Deploy, index: number): TemplateResult {
+  const [words, id] = [evidenceTexts[context.language].deploys, `deploy-${index}`];
   const { durations, brief } = context.screen;
   const button = actionButton(context, {
     label: deploy.is_rolled_back ? words.undoRollback : words.rollBack,
@@ -24,10 +26,10 @@ function deployItem(context: PanelContext, deploy: Deploy, index: number): Templ
 }
 
 /** The fix for a second bug, which has to name what fails. Undefined unless the core asks for one. */
-export function namedFix(context: PanelContext): TemplateResult | undefined {
+export function namedFix(context: DrillContext): TemplateResult | undefined {
   const { fix_choices, segment_field, durations } = context.screen;
   if (fix_choices.length === 0) return undefined;
-  const words = context.words.deploys;
+  const words = evidenceTexts[context.language].deploys;
   const choice = (name: string, segment: number) =>
     actionButton(context, { label: words.fixFor(name), minutes: durations.fix, action: { type: 'fix_segment', segment } });
   return html`<div class="action-row named-fix" role="group" aria-labelledby="what-fails">
@@ -36,16 +38,14 @@ export function namedFix(context: PanelContext): TemplateResult | undefined {
   </div>`;
 }
 
-function plainFix(context: PanelContext): TemplateResult {
+function plainFix(context: DrillContext): TemplateResult {
   const { screen } = context;
-  const words = context.words.deploys;
-  const whyUnavailable = screen.has_logs
-    ? words[needsUndo(screen) ? 'needsUndo' : 'nothingToFix']
-    : words.needsLogs(logWords(context).name);
+  const words = evidenceTexts[context.language].deploys;
+  const whyUnavailable = screen.has_logs ? words[needsUndo(screen) ? 'needsUndo' : 'nothingToFix'] : words.needsLogs;
   return html`<div class="action-row">
     <p id="fix-status" class="soft">
       <span>${screen.fixes.length > 0 ? words.fixesLive(screen.fixes) : nothing}</span>
-      <span>${screen.can_deploy_fix ? nothing : whyUnavailable}</span>
+      <span>${screen.can_deploy_fix ? words.otherwise : whyUnavailable}</span>
     </p>
     ${actionButton(context, {
       label: words.fix,
@@ -58,7 +58,8 @@ function plainFix(context: PanelContext): TemplateResult {
 }
 
 /** Each error has its own rate, so that a wrong rollback's failures do not make the right one look useless. */
-function errorRates({ screen, words: { deploys: words } }: PanelContext): TemplateResult {
+function errorRates({ screen, language }: DrillContext): TemplateResult {
+  const words = evidenceTexts[language].deploys;
   const { first_exception, first_exception_at, new_failures } = screen;
   const rate = (perMinute: number) => html`<b class=${perMinute > 0 ? 'problem' : ''}>${words.newFailures(perMinute)}</b>`;
   const firstRate = new_failures.find(({ error }) => error === first_exception)?.per_minute ?? 0;
@@ -70,14 +71,13 @@ function errorRates({ screen, words: { deploys: words } }: PanelContext): Templa
   return html`${first ?? (others.length > 0 ? nothing : html`<b>${words.noFailures}</b>`)}${otherLines}`;
 }
 
-export function deploysPanel(context: PanelContext): TemplateResult {
+export function deploysPanel(context: DrillContext): TemplateResult {
   const { deploys, counts, progress } = context.screen;
-  const words = context.words.deploys;
-  if (!deploys) return offer(context, words, 'deploys');
+  const words = evidenceTexts[context.language].deploys;
   return html`<p>
       ${errorRates(context)}
       ${counts.succeeded > 0 && !progress ? words.retried(counts.succeeded) : nothing}
     </p>
-    <ul class="deploys">${deploys.map((deploy, index) => deployItem(context, deploy, index))}</ul>
+    <ul class="deploys">${deploys?.map((deploy, index) => deployItem(context, deploy, index))}</ul>
     ${namedFix(context) ?? plainFix(context)}`;
 }

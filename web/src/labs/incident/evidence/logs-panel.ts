@@ -1,7 +1,9 @@
 // The open message's log, or its transcript in the agent drills.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { LogLine } from '../../../core/types/incident.ts';
-import { block, logWords, nothingSelected, offer, type PanelContext, pager } from './parts.ts';
+import type { LogLine, Selection } from '../../../core/types/incident.ts';
+import { type DrillContext, hasTranscripts } from '../context.ts';
+import { block, pager } from './parts.ts';
+import { evidenceTexts } from './words.en.ts';
 
 /** Keeps each `name=value` on one line. */
 const withFields = (text: string): unknown[] =>
@@ -12,15 +14,12 @@ function logLine({ time, level, text }: LogLine): TemplateResult {
   return html`<div class="line ${/^(->|<-)/.test(text) ? 'call' : ''}" data-level=${level} lang="en"><time class="soft">${time} </time>${severity}${withFields(text)}</div>`;
 }
 
-export function logsPanel(context: PanelContext): TemplateResult {
-  const { has_logs, selection } = context.screen;
-  const words = logWords(context);
-  if (!has_logs) return offer(context, words, 'logs');
-  if (!selection?.log) return nothingSelected(context);
-  const tokens = Object.entries(context.words.tokens).filter(([token]) => selection.log?.some(({ text }) => text.includes(token)));
-  return html`${pager(context, selection)}
-    ${block(words.name, selection.log.map(logLine), 'log')}
-    ${tokens.map(([token, meaning]) => html`<p class="legend token soft"><b class="mono" lang="en">${token}</b>: ${meaning}</p>`)}
-    <p class="legend soft">${words.arrows}</p>
-    <p class="legend soft">${words.sameStep}</p>`;
+export function logsPanel(selection: Selection, context: DrillContext): TemplateResult {
+  const words = evidenceTexts[context.language];
+  const log = selection.log ?? [];
+  const tokens = Object.entries(words.tokens).filter(([token]) => log.some(({ text }) => text.includes(token)));
+  return html`${pager(selection, context)}
+    ${block(hasTranscripts(context.screen) ? words.transcript : words.titles.log, log.map(logLine), 'log')}
+    ${tokens.map(([token, meaning]) => html`<p class="token soft"><b class="mono" lang="en">${token}</b>: ${meaning}</p>`)}
+    <p class="soft">${words.sameStep}</p>`;
 }

@@ -37,10 +37,10 @@ function route(scene: Element, { from, to }: Trip): Point[] {
   if (to === 'archived') return [start, end];
   if (from === 'consumer') {
     // On a narrow screen, the straight way to a lane would cross SUCCEEDED.
-    const above: Point = scene.closest('.narrow') ? pointOf(scene, 'dlq') : [end[0], end[1] - FALL];
+    const above: Point = scene.matches('.narrow .scene') ? pointOf(scene, 'dlq') : [end[0], end[1] - FALL];
     return isLane(to) ? [start, [start[0], start[1] - FALL], above, end] : [start, end];
   }
-  const via = [...(isLane(from) ? ['gates'] : []), ...(to === 'redriven' ? [] : ['consumer'])];
+  const via = [...(isLane(from) && partOf(scene, 'gates') ? ['gates'] : []), ...(to === 'redriven' ? [] : ['consumer'])];
   return [start, ...via.map((spot) => pointOf(scene, spot)), end];
 }
 
@@ -48,9 +48,10 @@ function play(scene: Element, trips: Trip[]): void {
   const moves = trips.filter((trip) => !isAtRest(trip)).map((trip) => ({ ...trip, points: route(scene, trip) }));
   const splits = splitsOf(trips).map((spots) => spots.flatMap((spot) => partOf(scene, spot) ?? []));
   for (const lanes of splits) {
-    const tops = lanes.map((lane) => lane.getBoundingClientRect().top);
+    const boxes = lanes.map((lane) => lane.getBoundingClientRect());
+    const [left, top] = [Math.min(...boxes.map(({ x }) => x)), Math.min(...boxes.map(({ y }) => y))];
     for (const [index, lane] of lanes.entries()) {
-      const joined = `0 ${Math.min(...tops) - (tops[index] ?? 0)}px`;
+      const joined = `${left - (boxes[index]?.x ?? 0)}px ${top - (boxes[index]?.y ?? 0)}px`;
       lane.animate({ translate: [joined, joined, '0 0'], offset: [0, 0.3], easing: 'ease-out' }, FLIGHT_MS);
     }
   }
@@ -83,7 +84,7 @@ export class SceneMotion implements ReactiveController {
   }
 
   hostUpdated(): void {
-    const scene = this.#host.renderRoot.querySelector('.scene');
+    const scene = this.#host.renderRoot.querySelector('.scene, .piles');
     const [before, after] = [this.#shown, this.#screen()];
     if (!scene || !after || before === after) return;
     this.#shown = after;

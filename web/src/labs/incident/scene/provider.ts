@@ -1,9 +1,10 @@
 // The provider in the picture: what it has said of the open group, and the harm that is known.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Group, Screen } from '../../../core/types/incident.ts';
-import { cast, coin } from '../../../ui/picture/cast.ts';
+import { coin } from '../../../ui/picture/cast.ts';
 import type { DrillContext } from '../context.ts';
 import { providerAnswer } from '../group-text.ts';
+import { jobOf, providerDrawing } from '../providers.ts';
 import { isOpenLane } from './lanes.ts';
 
 const HARMS = ['duplicated', 'lost', 'unwanted'] as const;
@@ -133,8 +134,11 @@ function answerOf(group: Group | undefined): 'executed' | 'not_executed' | 'unkn
   return answer === 'executed' || answer === 'not_executed' ? answer : 'unknown';
 }
 
-/** A coin is a side effect, so work that was not done has none. */
-const SIGNS = { executed: coin(''), not_executed: nothing, unknown: coin('?', 'unknown') };
+/** Only a bank's finished work is a coin. */
+function sign(answer: ReturnType<typeof answerOf>, isBank: boolean): unknown {
+  if (answer === 'unknown') return coin('?', 'unknown');
+  return answer === 'executed' && isBank ? coin('') : nothing;
+}
 
 export function provider(context: DrillContext): TemplateResult {
   const { screen, words } = context;
@@ -143,10 +147,11 @@ export function provider(context: DrillContext): TemplateResult {
   const hasQuestion = !screen.debrief && screen.groups.length > 0;
   const group = hasQuestion ? screen.groups.find((group) => isOpenLane(group, context)) : undefined;
   const answer = answerOf(group);
+  const job = jobOf(group && screen.types[group.kind]);
   return html`<div class="provider">
-    <p class="actor" aria-hidden="true">${cast('bank', 60, kinds.length > 0)}${hasQuestion ? SIGNS[answer] : nothing}</p>
+    <p class="actor" aria-hidden="true">${providerDrawing(job, 60, kinds.length > 0)}${hasQuestion ? sign(answer, job === 'bank') : nothing}</p>
     ${answer === 'unknown' ? nothing : html`<p class="answer" aria-hidden="true">${words.scene.answers[answer]}</p>`}
-    <p class="name"><span aria-hidden=${Boolean(group)}>${words.table.provider}</span>${group ? html`<span class="unseen">${providerAnswer(group, context)}</span>` : nothing}</p>
+    <p class="name"><span aria-hidden=${Boolean(group)}>${words.providers[job].name}</span>${group ? html`<span class="unseen">${providerAnswer(group, context)}</span>` : nothing}</p>
     ${kinds.length > 0 ? html`<p class="harms">${kinds.map((kind) => html`<b>${words.scene.harms[kind](harms[kind])}</b> `)}</p>` : nothing}
   </div>`;
 }

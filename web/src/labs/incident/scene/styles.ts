@@ -52,7 +52,7 @@ const places = css`
     color: var(--held-ink);
     background: var(--held-soft);
   }
-  .narrow :is(.archived, .road .label, .failing span) {
+  .narrow .scene :is(.archived, .road .label, .failing span) {
     position: absolute;
     width: 1px;
     height: 1px;
@@ -320,6 +320,9 @@ const lanes = css`
     & small b {
       color: var(--ink);
     }
+    & small :is(.known, .urgent) {
+      display: inline-block;
+    }
     & small .urgent {
       color: var(--held-ink);
     }
@@ -414,9 +417,14 @@ const lanes = css`
       }
     }
   }
-  .wide .thin {
-    --belt: 12%;
+  .wide .scene.thin {
+    grid-template-columns: minmax(0, 1fr) 14rem clamp(8rem, 12%, 15rem);
+    --belt: 9%;
     --lane-gap: 2px;
+    & .road {
+      --actor: 3rem;
+      font-size: var(--text-xs);
+    }
     & .summary {
       font-size: var(--text-sm);
       line-height: 1.35;

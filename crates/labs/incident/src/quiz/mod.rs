@@ -1,0 +1,8 @@
+//! Plays the two drills of chapter 1 as one question at a time. The way in is [`history`].
+//!
+//! An answer is a fixed list of the console's actions, so a quiz has the console's rules, links and completion codes.
+
+pub(crate) mod question;
+pub(crate) mod answer;
+pub(crate) mod verdict;
+pub(crate) mod history;
