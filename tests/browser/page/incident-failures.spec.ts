@@ -1,5 +1,6 @@
 // What a drill shows after a redrive has failed, and what its debrief then says of this learner.
 import type { Page } from '@playwright/test';
+import { words as cardWords } from '../../../web/src/labs/incident/card/words.en.ts';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { faults } from '../axe.ts';
@@ -36,7 +37,8 @@ test('a redrive above the limit says so, in the task line, the message and the n
   await action(page, 'show-failure').click();
   await expect(page.locator('.redrive-error')).toHaveText(/^Failed in your redrive, at 18:\d\d: ReadTimeout$/);
   await expect(page.locator('.redrive-error')).toBeInViewport({ ratio: 1 });
-  await expect(taskLine(page)).toContainText(words.failed.overLimit(40, 100, 20));
+  await expect(page.locator('[data-fact=status]')).toContainText(cardWords.failedRate(100));
+  await expect(page.locator('[data-fact=status]')).not.toContainText('Recovered');
   await action(page, 'switch-pane').click();
   await expect(action(page, 'show-failure')).toHaveCount(0);
   await page.locator('[data-key="12231"] .lane').click();

@@ -156,7 +156,7 @@ test('"Send the rest" highlights nothing, repeats the provider’s answer, and o
   await action(page, 'look-up-rest').click();
   await opened('2.incident.l~a116~m116-1~e116-0~r116-3-3-1~t...missing-row-21');
   await action(page, 'send-rest').click();
-  await expect(page.locator('dialog .answer')).toHaveText(`Report: ${words.table.notAsked}`);
+  await expect(page.locator('dialog .answer')).toHaveText(`Lookup: ${words.table.notAsked}`);
   await opened('2.incident.l~p~k1163~a1161~m1161-1~e1161-0~r1161-3-3-1~t...missing-row-21');
   await action(page, 'send-rest').click();
   await expect(page.locator('dialog .answer')).toHaveText('Lookup: not_charged');

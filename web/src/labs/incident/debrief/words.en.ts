@@ -354,7 +354,7 @@ export const words = {
     countdown: 'Their age and TTL were on screen.',
     new_failures: 'You had not stopped the new failures.',
     failures_in_redrive: 'A second bug shows only in a redrive, as a new error. That is the signal to stop and fix it.',
-    stated_limit: 'The Provider tab stated the rate limit.',
+    stated_limit: 'The Redrive dialog stated the rate limit.',
     other_account: 'The log showed calls to the fallback account, which the report does not cover.',
     key_kept:
       'The calls had timed out, and the provider still kept their idempotency keys. That shows “Safe to repeat”, but not whether they were executed.',

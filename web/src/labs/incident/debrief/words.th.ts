@@ -324,7 +324,7 @@ export const words: DebriefText = {
     countdown: 'อายุและ TTL ของข้อความแสดงอยู่บนหน้าจอ',
     new_failures: 'ตอนนั้นคุณยังไม่ได้หยุด error ใหม่',
     failures_in_redrive: 'บั๊กตัวที่สองจะเห็นก็ต่อเมื่อ redrive แล้วเจอ error ใหม่ ซึ่งเป็นสัญญาณให้หยุดและแก้ก่อน',
-    stated_limit: 'แท็บปลายทางระบุ rate limit ไว้แล้ว',
+    stated_limit: 'หน้าต่าง Redrive ระบุ rate limit ไว้แล้ว',
     other_account: 'Log แสดงว่า request ไปที่ account สำรอง (fallback) ซึ่งรายงานไม่ครอบคลุม',
     key_kept: 'Request timeout และปลายทางยังเก็บ idempotency key อยู่ จึงยืนยันได้ว่าส่งซ้ำได้อย่างปลอดภัย แต่ไม่ได้บอกว่าทำรายการไปแล้วหรือไม่',
     key_expired: 'Request timeout และเก่าเกินระยะเวลาที่ปลายทางเก็บ idempotency key',
