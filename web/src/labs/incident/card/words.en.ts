@@ -5,10 +5,10 @@ export const words = {
   attempt: 'The attempt that failed',
   /** What a message type's call asks for, where that is not the type's meaning. */
   calls: {
-    'card.charge': 'Charge the card',
-    'invoice.create': 'Issue the invoice',
-    'parcel.ship': 'Ship the parcel',
-    'refund.pay': 'Pay the refund',
+    'card.charge': 'Charge',
+    'invoice.create': 'Issue',
+    'parcel.ship': 'Ship',
+    'refund.pay': 'Refund',
   } as Record<string, string>,
   noReply: 'Timeout',
   reply: 'OK',
