@@ -45,7 +45,8 @@ for (const [variant, answers] of [
     await expect(page.locator('.verdict')).toBeFocused();
     await expect(banner(page)).toContainText(debriefWords.verdicts.marked);
 
-    await expect(page).toHaveURL(/~z[^~]+$/);
+    // The address follows the last answer a little later.
+    await expect(page).toHaveURL(/~k.*~z[^~]+$/);
     const { code, screen } = (await openRun(new URL(page.url()).hash.slice(1))).screen({});
     expect((await storedCodes(page)).trim()).toBe(code);
     expect(await minutes(page)).toEqual([screen.elapsed, screen.elapsed]);

@@ -17,7 +17,7 @@ function harmLine({ duplicated, lost, question }: QuizVerdict, { language }: Qui
   const harms = [];
   if (duplicated > 0) harms.push(twice[question.card.message_type]?.(duplicated));
   if (lost > 0) harms.push(quizTexts[language].lost(lost));
-  return html`<p class="quiz-status harm"><b>${harms.join(' · ')}</b></p>`;
+  return html`<p class="quiz-status harm" data-harms=${harms.length}><b>${harms.join(' · ')}</b></p>`;
 }
 
 function clockLine({ screen, words, language }: QuizContext): TemplateResult {

@@ -128,6 +128,10 @@ const picture = css`
       font-size: clamp(var(--text-sm), 4cqi, var(--text-lg));
       color: var(--held-ink);
     }
+    /* A second line would move the picture. */
+    &[data-harms='2'] {
+      font-size: clamp(var(--text-xs), 3.3cqi, var(--text-lg));
+    }
   }
   .whole-report .time-bar {
     gap: var(--space-2) 0;
