@@ -306,3 +306,23 @@ test('a file keeps its bytes, and input is never more than text', async ({ page,
   await enter(page, '0 2 * * * a\n');
   await expect(panel(page, words.jobs.title).getByRole('listitem')).toHaveCount(1);
 });
+
+test('the sample’s durations stay with an edited sample, and do not reach other input with its commands', async ({ page, opened }) => {
+  await opened();
+  await enter(page, (await input(page).inputValue()).replace('0 2', '0 5'));
+  await expect(row(page, 'backup')).toContainText('02:00–02:40');
+  await enter(page, '0 2 * * * /opt/shop/backup\n20 2 * * * /opt/shop/report\n');
+  await expect(setting(page, 1, words.jobs.duration)).toHaveValue('1');
+  await expect(status(page)).not.toContainText('Over the limit');
+});
+
+test('every row of a spread @daily job has its new time', async ({ page, opened }) => {
+  await opened();
+  await enter(page, '@daily /opt/a\n@daily /opt/b\n@daily /opt/c\n');
+  await press(page, words.spread.run);
+  await expect(updated(page)).toHaveValue(/^\d+ \d+ /m);
+  const moved = [...(await updated(page).inputValue()).matchAll(/^(\d+) (\d+) \* \* \* (\S+)$/gm)];
+  expect(moved).toHaveLength(2);
+  for (const [, minute = '', hour = '', command = ''] of moved)
+    await expect(row(page, command)).toContainText(`00:00 → ${hour.padStart(2, '0')}:${minute.padStart(2, '0')}`);
+});

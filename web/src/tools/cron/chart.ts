@@ -3,6 +3,7 @@ import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { CronAnalysis, Lane, Move, Preview, Run } from '../../core/types/cron.ts';
 import type { Drag } from './drag.ts';
+import { jobSettings } from './form.ts';
 import { clockTime, command, DAY_MINUTES, truncate } from './format.ts';
 import { strip } from './strip.ts';
 import { jobByKey, loadLimit, loads, locationName, type View } from './view.ts';
@@ -210,7 +211,7 @@ export function chart(view: View, preview: Preview | undefined, drag: Drag): unk
   const notes = [
     hidden > 0 && words.hidden(format.count(hidden)),
     analysis.proposal && words.legend,
-    analysis.jobs.some(({ id, starts }) => starts && !form.jobs.has(id)) ? words.assumed : !analysis.proposal && words.durations,
+    analysis.jobs.some(({ id, starts }) => starts && !jobSettings(form).has(id)) ? words.assumed : !analysis.proposal && words.durations,
   ].filter(Boolean);
   const rows = repeat(
     lanes,
@@ -246,7 +247,7 @@ function row(view: View, lane: Lane, axis: Axis, preview: Preview | undefined, d
   const original = runAt(lane.bars, axis.peak) ?? visibleRuns(lane.bars, axis)[0];
   const current = runs.find(({ from }) => from - by === original?.from) ?? visibleRuns(runs, axis)[0] ?? original;
   const schedule = dragged?.schedule || move?.to || job?.schedule || '';
-  const time = original && current ? timeLabel(view, original, current) : view.words.chart.noTime;
+  const time = original && current ? timeLabel(view, original.from, by, current) : view.words.chart.noTime;
   const handle = { key, by, span: axis.to - axis.from };
   const [start, end] = [clamp((current ?? axis).from, axis), clamp((current ?? axis).to, axis)];
   return html`<li>
@@ -278,8 +279,9 @@ function row(view: View, lane: Lane, axis: Axis, preview: Preview | undefined, d
   </li>`;
 }
 
-function timeLabel({ words, format }: View, original: Run, { from, to, runs }: Run): string {
-  const time = from === original.from ? `${clockTime(from)}–${clockTime(to)}` : `${clockTime(original.from)} → ${clockTime(from)}`;
+/** A moved run can leave the chart's day, so its new time comes from the move. */
+function timeLabel({ words, format }: View, start: number, by: number, { from, to, runs }: Run): string {
+  const time = by === 0 ? `${clockTime(from)}–${clockTime(to)}` : `${clockTime(start)} → ${clockTime(start + by)}`;
   return runs > 1 ? `${time} · ${words.chart.instances(format.count(runs))}` : time;
 }
 

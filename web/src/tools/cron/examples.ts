@@ -1,11 +1,11 @@
 // The sample that the page opens with, and one example of each supported format.
-const commands = ['/opt/shop/settlement', '/opt/shop/backup', '/opt/shop/reindex-search', '/opt/shop/clean-logs'];
+export const sampleCommands = ['/opt/shop/settlement', '/opt/shop/backup', '/opt/shop/reindex-search', '/opt/shop/clean-logs'];
 
 /** Four jobs that start at 02:00. */
-export const sample = commands.map((command) => `0 2 * * * ${command}\n`).join('');
+export const sample = sampleCommands.map((command) => `0 2 * * * ${command}\n`).join('');
 
 /** The IDs of the sample's jobs. */
-export const sampleJobs = commands.map((command) => `1 ${command}`);
+export const sampleJobs = sampleCommands.map((command) => `1 ${command}`);
 
 export const sampleMinutes = '40';
 

@@ -1,6 +1,6 @@
 // Everything that the user has entered, and its conversion to the core's options.
 import { type CronOptions, parseCount } from './cron-options.ts';
-import { sample, sampleJobs, sampleMinutes } from './examples.ts';
+import { sample, sampleCommands, sampleJobs, sampleMinutes } from './examples.ts';
 
 export interface Source {
   /** Empty for typed text. */
@@ -64,12 +64,19 @@ export const initialForm = (zone: string): Form => ({
   maxLoad: '1',
   maxShift: '90',
   reorder: false,
-  jobs: new Map(sampleJobs.map((id) => [id, { ...defaultJob, minutes: sampleMinutes }])),
+  jobs: new Map(),
 });
+
+/** By job ID. The sample's durations apply only while the input has all of its jobs, because another job can have the same command. */
+export function jobSettings({ sources, jobs }: Form): ReadonlyMap<string, JobForm> {
+  const isSample = sources.every(({ name, text }) => name === '' && sampleCommands.every((command) => text.includes(command)));
+  if (!isSample) return jobs;
+  return new Map([...sampleJobs.map((id) => [id, { ...defaultJob, minutes: sampleMinutes }] as const), ...jobs]);
+}
 
 export function toOptions(form: Form): CronOptions {
   const { zone, system, debian, week, day, reorder, spread } = form;
-  const settings = [...form.jobs].map(([job, { minutes, weight, pinned, after }]) => ({
+  const settings = [...jobSettings(form)].map(([job, { minutes, weight, pinned, after }]) => ({
     job,
     minutes: parseCount(minutes),
     weight: parseCount(weight),

@@ -179,9 +179,8 @@ impl Crontab {
                 found.push((FindingCode::CarriageReturn, number));
             }
         }
-        let has_users = !self.has_user && self.entries.iter().any(|entry| self.is_for_user(entry));
         for entry in &self.entries {
-            self.check_entry(entry, has_users, |code| found.push((code, entry.line)));
+            self.check_entry(entry, |code| found.push((code, entry.line)));
         }
         for variable in &self.variables {
             let value = &variable.value;
@@ -291,13 +290,13 @@ impl Crontab {
         lacks_user(text(&self.bytes, entry.user.as_ref()?), &self.lossy(entry.command.clone()))
     }
 
-    /// Calls `found` for each likely mistake in one entry. `has_users` is whether a user crontab seems to have a user column.
-    fn check_entry(&self, entry: &Entry, has_users: bool, mut found: impl FnMut(FindingCode)) {
+    /// Calls `found` for each likely mistake in one entry.
+    fn check_entry(&self, entry: &Entry, mut found: impl FnMut(FindingCode)) {
         let command = self.bytes.get(entry.command.clone()).unwrap_or_default();
         let first = text(command, &word(command, 0, command.len()).unwrap_or(0..0));
         let is_name =
             |word: &str| word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte));
-        if has_users && is_name(first) {
+        if !self.has_user && self.is_for_user(entry) && is_name(first) {
             found(FindingCode::UserColumn);
         }
         if self.lacks_user(entry).is_some() {

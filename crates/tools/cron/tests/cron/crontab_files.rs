@@ -142,6 +142,8 @@ fn a_misplaced_user_column_is_reported() {
     }
     let analysis = analyze_with_user(file("12-user-column.cron"));
     assert_eq!((problems(&analysis), analysis.jobs[1].user.as_deref()), (vec![], Some("root")));
+    let one_of_two = analyze("0 1 * * * tar czf /b/x.tgz /data\n\n0 3 * * * root /x/user\n");
+    assert_eq!(lines(&one_of_two, "user_column"), [3]);
     // The opposite mistake: a path in the user column.
     assert_eq!(lines(&analyze_with_user("0 3 * * * /opt/backup --all\n"), "no_user"), [1]);
     for program in ["php /opt/x.php", "nice /usr/bin/x", "python3 /home/ubuntu/m.py", "mysql -e x"] {
