@@ -122,3 +122,16 @@ testOf('lifecycle')('Share turns an author’s scenario into a poll in its own w
   for (const fact of ['email-41', '“Email sent” may have happened', 'expires at 30', '0 of 2 used']) await expect(facts).toContainText(fact);
   await expect(facts).not.toContainText(/video|charge|payment/i);
 });
+
+test('real answers replace the sample chat, also after a part of it was deleted', async ({ page, opened }) => {
+  await opened();
+  const chat = page.getByRole('textbox', { name: words.chat });
+  await page.getByRole('button', { name: words.trySample }).click();
+  const [first, second] = (await chat.inputValue()).match(/dlqa2\.\w+/g) ?? [];
+  await chat.press('ControlOrMeta+End');
+  await chat.press('Backspace');
+  await expect(page.getByRole('button', { name: words.removeSample })).toBeVisible();
+  await page.keyboard.insertText(`\n10:40 Malee ${first}\n10:41 Ploy ${second}`);
+  await expect(page.getByRole('status').getByText(words.counted(2), { exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: words.removeSample })).toHaveCount(0);
+});

@@ -194,13 +194,18 @@ export class ClassLabElement extends LabShell {
     const { tally, ignored, other_polls } = result;
     const words = this.#words;
     const count = answerCount(result);
-    const type = (event: Event) => this.#count(current, (event.target as HTMLTextAreaElement).value);
+    // Typing or pasting replaces the sample, so that its answers are never counted with the class's.
+    const dropSample = ({ inputType, target }: InputEvent) => {
+      if (this.isSample && inputType.startsWith('insert')) (target as HTMLTextAreaElement).value = '';
+    };
+    const type = ({ inputType, target }: InputEvent) =>
+      this.#count(current, (target as HTMLTextAreaElement).value, this.isSample && inputType.startsWith('delete'));
     const toggleSample = () => this.#count(current, this.isSample ? '' : this.#sampleChat(poll), !this.isSample);
     const [latest] = other_polls;
     const otherCodes = other_polls.reduce((sum, { codes }) => sum + codes, 0);
     return html`<label class="field">
         <span class="unseen">${words.chat}</span>
-        <textarea rows="3" dir="auto" autocomplete="off" spellcheck="false" .value=${this.chat} @input=${type}></textarea>
+        <textarea rows="3" dir="auto" autocomplete="off" spellcheck="false" .value=${this.chat} @beforeinput=${dropSample} @input=${type}></textarea>
       </label>
       <p class="note">${words.chatNote}</p>
       ${this.isSample || !this.chat.trim() ? html`<button @click=${toggleSample}>${this.isSample ? words.removeSample : words.trySample}</button>` : nothing}
