@@ -24,7 +24,7 @@ export const words: typeof en = {
   outlook: { text: 'คอร์สยังมีต่อ รวม 4 บท มีทั้งซ้อมรับมือระบบล่มและเขียนโค้ด', link: 'ดูสารบัญ' },
   parts: {
     dlq: { label: 'บทที่ 1', short: 'บทที่ 1', title: 'Dead-letter queue' },
-    idempotency: { label: 'บทที่ 2', short: 'บทที่ 2', title: 'Idempotent consumer', intro: 'บทที่ 2 ว่าด้วยการทำให้ retry ได้อย่างปลอดภัย' },
+    idempotency: { label: 'บทที่ 2', short: 'บทที่ 2', title: 'Idempotent consumer', intro: 'บทที่ 2: retry อย่างไรให้ปลอดภัย' },
     streams: { label: 'บทที่ 3', short: 'บทที่ 3', title: 'Queue และ stream', intro: 'บทที่ 3 ว่าด้วยปัญหาเมื่อมีข้อความมาก' },
     schedulers: { label: 'บทที่ 4', short: 'บทที่ 4', title: 'Scheduler', intro: 'บทที่ 4 ว่าด้วยงานตั้งเวลาบนหลายเครื่อง' },
     project: { label: 'โปรเจกต์จบคอร์ส', short: 'โปรเจกต์', title: 'อยู่เวร on-call' },

@@ -14,7 +14,7 @@ export const words: ScenesText = {
     inTime: ({ real_age, age_read }) => `ยังไม่พัง: ตัดเงินตอนอายุ ${real_age} tick\nแต่สังเกตว่า consumer นับได้แค่ ${age_read} tick`,
     refused: ({ created_at, age_at_redrive }) => `ยังไม่พัง: [#gate:gate] 5 นับจากเวลา ${created_at} ได้อายุ ${age_at_redrive} tick จึงไม่ยอมให้ส่ง`,
     failure: ({ age_read }) =>
-      `พังแล้ว: พอ [#redrive:redrive] คิวอย่าง [#sqs:SQS] จะนับเวลาใหม่\nตัว consumer เลยเห็นอายุแค่ ${age_read} tick และตัดเงินลูกค้าที่เลิกรอไปแล้ว`,
+      `พังแล้ว: บางคิว (เช่น [#sqs:SQS]) เริ่มนับอายุใหม่หลัง [#redrive:redrive]\nตัว consumer เลยเห็นอายุแค่ ${age_read} tick และตัดเงินลูกค้าที่เลิกรอไปแล้ว`,
     question: 'แก้อย่างไรไม่ให้เกิดกับออเดอร์ถัดไป?',
     lowerLimit: {
       label: ({ consumer_limit }) => `ให้ consumer รับแค่อายุต่ำกว่า ${consumer_limit}`,

@@ -74,7 +74,7 @@ export const words: StopText = {
     unfixed: 'Queue ที่มี retention 4 วัน',
     failure: ({ read, orders }) =>
       `service ใหม่อ่านได้ ${count(read)} จาก ${count(orders)} ออเดอร์\nเราเลือกใช้ queue หรือ log (รายการที่เขียนต่อท้าย) และตั้งเวลาเก็บ (retention) ได้`,
-    question: 'ถ้าใช้แบบไหนแต่แรก ออเดอร์จะอยู่ครบห้าวัน?',
+    question: 'ต้องใช้แบบไหน ออเดอร์จึงจะอยู่ครบ 5 วัน?',
     result: ({ missing }) => `ขาด ${count(missing)}`,
     options: {
       queue: {
