@@ -241,6 +241,9 @@ test('a teacher adapts the template, revises it after sending it, and grades the
   await page.getByText(gradebook.own.title(2)).click();
   await page.getByRole('checkbox', { name: title, exact: true }).uncheck();
   await grade(page, ['0', '0', '1']);
+  await page.reload();
+  await grade(page, ['0', '0', '1']);
+  await expect(page.getByRole('alert').filter({ hasText: /\S/ })).toHaveCount(0);
 
   // Another computer has only the link.
   await student.goto(new URL('teach.html', first).href);

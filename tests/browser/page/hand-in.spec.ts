@@ -30,6 +30,7 @@ test('Next student clears every key of both storages, except those that it delib
     storageKeys.ownExercises,
     storageKeys.exerciseDraft,
     storageKeys.assigned,
+    storageKeys.excludedExercises,
     ...everyKey('a'),
     'another-site',
   ];

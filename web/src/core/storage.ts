@@ -26,6 +26,8 @@ export const storageKeys = {
   customExercise: (exercise: string) => `dlq-lab-exercise-v1:${exercise}`,
   /** Each drill's current run, and the first attempt at the last 100 variants. */
   drills: perLearner('dlq-lab-incident-v1'),
+  /** The IDs of the teacher's own exercises that the gradebook leaves out, one per line. */
+  excludedExercises: 'dlq-lab-excluded-exercises-v1',
   /** The draft in the Teach page's exercise editor. */
   exerciseDraft: 'dlq-lab-exercise-draft-v1',
   /** The name and student ID of the last hand-in. */

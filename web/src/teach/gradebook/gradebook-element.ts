@@ -184,7 +184,7 @@ export class GradebookElement extends LitElement {
         <button class="primary" @click=${() => (progress ? this.#grading.clear() : this.#gradeAndShow())}>${progress ? words.cancel : words.grade}</button>
         ${fileButton(words.open, false, ([file]) => this.#setInput('', file))} ${progress ? bar : nothing}
       </div>
-      <p class="grades-summary" role="status" tabindex="-1"><b>${progress ? words.running : grades && words.summary(grades.table)}</b></p>`;
+      <p class="grades-summary" role="status" tabindex="-1"><b>${progress ? words.running : grades && words.summary(this.#own.withoutExcluded(grades.table))}</b></p>`;
   }
 
   #error(words: GradebookWords): unknown {
@@ -195,7 +195,7 @@ export class GradebookElement extends LitElement {
   }
 
   #results(grades: Grades, words: GradebookWords): TemplateResult {
-    const { table } = grades;
+    const table = this.#own.withoutExcluded(grades.table);
     const titles = titlesOf(this.#sets);
     const turn: Paging['turn'] = (list, page) => {
       this.pages = { ...this.pages, [list]: page };

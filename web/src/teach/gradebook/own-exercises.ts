@@ -1,5 +1,7 @@
 // The teacher's saved exercises as the gradebook's columns, and the choice of which ones to grade.
 import { html, nothing, type TemplateResult } from 'lit';
+import { localStore, storageKeys } from '../../core/storage.ts';
+import type { Table } from '../../core/types/gradebook.ts';
 import type { Verifier } from '../../core/verifier.ts';
 import { type Language, languages } from '../../ui/text/language.ts';
 import { savedExercises } from '../authoring/saved-exercises.ts';
@@ -38,20 +40,30 @@ function columns(): OwnExercise[] {
 }
 
 export class OwnExercises {
-  /** The exercises to grade. */
-  list: OwnExercise[] = columns();
   readonly #host: Host;
   /** The saved list also has the exercises of earlier weeks and other classes. */
-  readonly #excluded = new Set<string>();
+  readonly #excluded = new Set(localStore.read(storageKeys.excludedExercises)?.split('\n').filter(Boolean));
+  /** The exercises to grade. */
+  list: OwnExercise[] = this.#included();
 
   constructor(host: Host) {
     this.#host = host;
     savedExercises.watch(() => this.#update());
   }
 
+  #included(): OwnExercise[] {
+    return columns().filter(({ id }) => !this.#excluded.has(id));
+  }
+
   #update(): void {
-    this.list = columns().filter(({ id }) => !this.#excluded.has(id));
+    this.list = this.#included();
     this.#host.regrade();
+  }
+
+  /** A code of an exercise that the teacher has left out is no problem. */
+  withoutExcluded(table: Table): Table {
+    const known = columns().filter(({ id }) => this.#excluded.has(id));
+    return { ...table, problems: table.problems.filter(({ exercise }) => !known.some(({ id }) => id === exercise)) };
   }
 
   render(language: Language): TemplateResult {
@@ -59,6 +71,7 @@ export class OwnExercises {
     const { error } = savedExercises;
     const include = (id: string) => (isIncluded: boolean) => {
       this.#excluded[isIncluded ? 'delete' : 'add'](id);
+      localStore.write(storageKeys.excludedExercises, [...this.#excluded].join('\n'));
       this.#update();
     };
     return html`<details class="own">
