@@ -196,10 +196,8 @@ export class IncidentLabElement extends LabShell {
     if (action.type !== 'tick' || entries.length > 0) this.#announcements += 1;
     if (screen.debrief) this.#focus.showStart();
     else this.#showResult(action, entries, screen);
-    this.setLink(screen.link);
-    const answers = (screen.brief.version === 1 && VERSION_1_STEPS[action.type]) || [action.type];
-    for (const answer of answers) tell.step(this, { answer, link: screen.link ?? '' });
-    if (code) this.#completion.get(setOf(screen.drill))?.pass(screen.drill, code);
+    const steps = (screen.brief.version === 1 && VERSION_1_STEPS[action.type]) || [action.type];
+    this.#reportProgress(screen, steps, code);
   }
 
   #answer(answer: QuizAnswer): void {
@@ -211,8 +209,13 @@ export class IncidentLabElement extends LabShell {
     this.#setView({ showsVerdict: true });
     if (answer.type === 'start' || answer.type === 'look_up') this.#focus.showQuestion();
     if (answer.type !== 'start') this.#player.play([ANSWER_MILLISECONDS[verdict.grade === 'harmful' ? 'harmful' : 'harmless']]);
+    this.#reportProgress(screen, verdict.actions, code);
+  }
+
+  /** Updates the link, tells the host page of each step, and records a pass. */
+  #reportProgress(screen: Screen, steps: readonly string[], code: string | null | undefined): void {
     this.setLink(screen.link);
-    for (const action of verdict.actions) tell.step(this, { answer: action, link: screen.link ?? '' });
+    for (const answer of steps) tell.step(this, { answer, link: screen.link ?? '' });
     if (code) this.#completion.get(setOf(screen.drill))?.pass(screen.drill, code);
   }
 

@@ -1,4 +1,4 @@
-// Who does each message type's work: the provider's job, its drawing, and what a finished call leaves there.
+// Who does each message type's work: the provider's job and its drawing.
 import { svg, type TemplateResult } from 'lit';
 import { cast, drawing } from '../../ui/picture/cast.ts';
 import type { IncidentWords } from './words.en.ts';

@@ -8,7 +8,7 @@ import { type CardText, cardTexts } from './words.en.ts';
 
 /** What a screen adds to the card. */
 export interface CardExtras {
-  /** After an answer, the fact that the learner missed. */
+  /** After an answer, the fact that decides it. */
   clue?: Clue | undefined;
   /** In place of the log's name, such as a button that opens all of it. */
   logTitle?: unknown;
