@@ -311,6 +311,8 @@ test('the sample’s durations stay with an edited sample, and do not reach othe
   await opened();
   await enter(page, (await input(page).inputValue()).replace('0 2', '0 5'));
   await expect(row(page, 'backup')).toContainText('02:00–02:40');
+  await enter(page, (await input(page).inputValue()).replace(/.*clean-logs\n/, ''));
+  await expect(row(page, 'backup')).toContainText('02:00–02:40');
   await enter(page, '0 2 * * * /opt/shop/backup\n20 2 * * * /opt/shop/report\n');
   await expect(setting(page, 1, words.jobs.duration)).toHaveValue('1');
   await expect(status(page)).not.toContainText('Over the limit');

@@ -19,6 +19,7 @@ import { localZone } from './cron-options.ts';
 import type { CronWorker, Snapshot } from './crontab-worker.ts';
 import { diagnostics } from './diagnostics.ts';
 import { Drag } from './drag.ts';
+import { isEditedSample, sample } from './examples.ts';
 import { asWritten, type Form, fileSource, initialForm, type Source, textSource, toOptions } from './form.ts';
 import { exactText, type Formatter, formatter } from './format.ts';
 import { inputPanel, selectLine } from './input-panel.ts';
@@ -158,14 +159,16 @@ export class CrontabLabElement extends ToolShell {
   #type(text: string): void {
     const { sources } = this.form;
     const edited = textSource(text, sources.length > 1 ? sources[this.selectedFile]?.name : '');
+    const isSample = text === sample || (this.form.isSample && isEditedSample(sources[0]?.text ?? '', text));
     this.history = [];
-    this.#change({ ...asWritten, sources: sources.map((source, index) => (index === this.selectedFile ? edited : source)) });
+    this.#change({ ...asWritten, isSample, sources: sources.map((source, index) => (index === this.selectedFile ? edited : source)) });
   }
 
   #load(sources: Source[]): void {
     this.selectedFile = 0;
     this.limits = FIRST_PAGE;
-    this.#changeWithUndo({ ...asWritten, sources, system: null, hasUser: false });
+    const isSample = sources.every(({ name, text }) => name === '' && text === sample);
+    this.#changeWithUndo({ ...asWritten, sources, isSample, system: null, hasUser: false });
   }
 
   async #open(files: File[]): Promise<void> {

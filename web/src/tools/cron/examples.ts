@@ -1,5 +1,5 @@
 // The sample that the page opens with, and one example of each supported format.
-export const sampleCommands = ['/opt/shop/settlement', '/opt/shop/backup', '/opt/shop/reindex-search', '/opt/shop/clean-logs'];
+const sampleCommands = ['/opt/shop/settlement', '/opt/shop/backup', '/opt/shop/reindex-search', '/opt/shop/clean-logs'];
 
 /** Four jobs that start at 02:00. */
 export const sample = sampleCommands.map((command) => `0 2 * * * ${command}\n`).join('');
@@ -8,6 +8,14 @@ export const sample = sampleCommands.map((command) => `0 2 * * * ${command}\n`).
 export const sampleJobs = sampleCommands.map((command) => `1 ${command}`);
 
 export const sampleMinutes = '40';
+
+/** Whether a text is still the sample after an edit. One that overwrites several of its jobs at once replaces it. */
+export function isEditedSample(before: string, after: string): boolean {
+  const kept = sampleCommands.filter((command) => after.includes(command));
+  const removed = sampleCommands.filter((command) => before.includes(command) && !kept.includes(command));
+  const hasNewLine = after.split('\n').some((line) => !before.includes(line));
+  return kept.length > 0 && (removed.length <= 1 || !hasNewLine);
+}
 
 export const expression = '30 2 * * 1-5';
 

@@ -1,6 +1,6 @@
 // Everything that the user has entered, and its conversion to the core's options.
 import { type CronOptions, parseCount } from './cron-options.ts';
-import { sample, sampleCommands, sampleJobs, sampleMinutes } from './examples.ts';
+import { sample, sampleJobs, sampleMinutes } from './examples.ts';
 
 export interface Source {
   /** Empty for typed text. */
@@ -21,6 +21,8 @@ export interface JobForm {
 
 export interface Form {
   sources: Source[];
+  /** The input is the sample, or was edited from it. Only then do its durations apply, because another job can have the same command. */
+  isSample: boolean;
   zone: string;
   system: string | null;
   hasUser: boolean;
@@ -57,6 +59,7 @@ export async function fileSource(file: File): Promise<Source> {
 export const initialForm = (zone: string): Form => ({
   ...asWritten,
   sources: [textSource(sample)],
+  isSample: true,
   zone,
   system: null,
   hasUser: false,
@@ -67,9 +70,8 @@ export const initialForm = (zone: string): Form => ({
   jobs: new Map(),
 });
 
-/** By job ID. The sample's durations apply only while the input has all of its jobs, because another job can have the same command. */
-export function jobSettings({ sources, jobs }: Form): ReadonlyMap<string, JobForm> {
-  const isSample = sources.every(({ name, text }) => name === '' && sampleCommands.every((command) => text.includes(command)));
+/** By job ID. */
+export function jobSettings({ isSample, jobs }: Form): ReadonlyMap<string, JobForm> {
   if (!isSample) return jobs;
   return new Map([...sampleJobs.map((id) => [id, { ...defaultJob, minutes: sampleMinutes }] as const), ...jobs]);
 }
