@@ -30,7 +30,7 @@ export const words = {
       upsert: 'IDs kept for 30 days; the DLQ keeps 14',
       rebalance: 'commit after each batch; handlers deduplicate',
       dead: 'owned by payments; alert on each new dead letter',
-      retry: 'five attempts, then the DLQ',
+      retry: 'five retries, then the DLQ',
       lag: 'alert when a message waits five minutes',
       partitions: '24 partitions, keyed by order ID',
       age: 'OTPs expire; ledger events never do',

@@ -32,7 +32,7 @@ export const words: typeof en = {
       upsert: 'เก็บ ID 30 วัน ส่วน DLQ เก็บ 14 วัน',
       rebalance: 'commit หลังจบ batch และ handler กันซ้ำ',
       dead: 'ผู้ดูแลคือทีม payments และเตือนทุกครั้งที่มีข้อความเข้า DLQ',
-      retry: 'ลองห้าครั้งแล้วย้ายเข้า DLQ',
+      retry: 'retry 5 ครั้งแล้วย้ายเข้า DLQ',
       lag: 'alert เมื่อข้อความรอเกินห้านาที',
       partitions: '24 partition ใช้ order ID เป็น key',
       age: 'OTP หมดอายุได้ ledger event ห้ามทิ้ง',

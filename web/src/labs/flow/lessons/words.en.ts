@@ -7,7 +7,7 @@ export const lessons: Lessons = {
     setup: 'A poison message fails on every attempt, so retrying it blocks the messages behind it in its partition.',
     worlds: ['Unlimited retries', 'Retry queue + DLQ'],
     summary:
-      'Retrying a [#poison:poison message] in place without a limit blocks its whole [#partition:partition]: [#blocking:head-of-line blocking]. Retry from a separate delay queue with growing waits ([#backoff:backoff]), and move the message to a [#dlq:dead-letter queue (DLQ)] after a limit, here 6 attempts. The trade-off: later messages can overtake a message that is retried, so they finish out of order. The other usual rule is five attempts in place, and then the DLQ. That keeps the order, but the partition waits.',
+      'Retrying a [#poison:poison message] in place without a limit blocks its whole [#partition:partition]: [#blocking:head-of-line blocking]. Retry from a separate delay queue with growing waits ([#backoff:backoff]), and move the message to a [#dlq:dead-letter queue (DLQ)] after a limit, here 5 retries. The trade-off: later messages can overtake a message that is retried, so they finish out of order. The other usual rule is 5 retries in place, and then the DLQ. That keeps the order, but the partition waits.',
     systems: {
       SQS: 'A RedrivePolicy moves a message to the DLQ after maxReceiveCount receives. Head-of-line blocking occurs only within a FIFO message group, not in standard queues.',
       Kafka:

@@ -7,7 +7,7 @@ export const lessons: Lessons = {
     setup: 'poison message ล้มเหลวทุกครั้ง ระหว่างที่ consumer ยัง retry อยู่ ข้อความข้างหลังใน partition เดียวกันต้องรอทั้งหมด',
     worlds: ['Retry ไม่จำกัด', 'Retry queue + DLQ'],
     summary:
-      'การ retry [#poison:poison message] ใน [#partition:partition] เดิมโดยไม่จำกัดครั้งจะบล็อกทั้ง partition เรียกว่า [#blocking:head-of-line blocking] ให้แยกไป retry ในอีกคิวหนึ่งโดยรอนานขึ้นทุกครั้ง ([#backoff:backoff]) แล้วย้ายเข้า [#dlq:dead-letter queue (DLQ)] เมื่อครบกำหนด ในที่นี้คือ 6 ครั้งรวมครั้งแรก ข้อเสียคือข้อความที่มาทีหลังอาจแซงข้อความที่รอ retry จึงเสร็จผิดลำดับ อีกวิธีที่ใช้กันคือลองที่เดิม 5 ครั้งแล้วจึงย้ายเข้า DLQ ซึ่งรักษาลำดับไว้ได้ แต่ทั้ง partition ต้องรอ',
+      'การ retry [#poison:poison message] ใน [#partition:partition] เดิมโดยไม่จำกัดครั้งจะบล็อกทั้ง partition เรียกว่า [#blocking:head-of-line blocking] ให้แยกไป retry ในอีกคิวหนึ่งโดยรอนานขึ้นทุกครั้ง ([#backoff:backoff]) แล้วย้ายเข้า [#dlq:dead-letter queue (DLQ)] เมื่อครบกำหนด ในที่นี้คือ retry 5 ครั้ง ข้อเสียคือข้อความที่มาทีหลังอาจแซงข้อความที่รอ retry จึงเสร็จผิดลำดับ อีกวิธีที่ใช้กันคือ retry ที่เดิม 5 ครั้งแล้วจึงย้ายเข้า DLQ ซึ่งรักษาลำดับไว้ได้ แต่ทั้ง partition ต้องรอ',
     systems: {
       SQS: 'RedrivePolicy ย้ายข้อความเข้า DLQ เมื่อรับครบ maxReceiveCount ครั้งแล้วยังไม่สำเร็จ ส่วน head-of-line blocking เกิดเฉพาะใน message group ของคิว FIFO ไม่เกิดกับคิวแบบ standard',
       Kafka:

@@ -50,7 +50,7 @@ const monitoring: StopWords<MonitoringFacts> = {
   cause: {
     setup:
       'Now and then an [message:order] fails every attempt and moves to the [queue#dlq:DLQ]. Its [customer:customer] is still waiting.',
-    ask: 'How long until an alert calls (pages) the [#onCall:on-call] engineer?',
+    ask: 'What if no alert calls (pages) the [#onCall:on-call] engineer?',
   },
   unfixed: 'Nobody watches the DLQ',
   failure: ({ failed }) => `In three days ${failed} orders failed into the [#dlq:DLQ], and nobody noticed.`,
@@ -82,7 +82,7 @@ const history: StopWords<HistoryFacts> = {
   cause: {
     setup:
       '[worker:Billing] reads each [message:order] from a [queue:queue] and [#ack:acks] it. After five days, a [worker:new service] needs all those orders for a report.',
-    ask: 'How many will it find?',
+    ask: 'What happens when it starts?',
   },
   unfixed: 'A queue with 4-day retention',
   failure: ({ read, orders }) =>

@@ -39,7 +39,7 @@ export const words: StopText = {
     button: 'ปล่อยให้ผ่านไปสามวัน',
     cause: {
       setup: 'นาน ๆ ครั้งจะมี [message:ออเดอร์] ที่ลองจนครบแล้วยังล้มเหลว\nออเดอร์นั้นย้ายเข้า [queue#dlq:DLQ] ทั้งที่ [customer:ลูกค้า] ยังรออยู่',
-      ask: 'นานแค่ไหนกว่าจะมีคนรู้?',
+      ask: 'ถ้าไม่มี alert จะเกิดอะไรขึ้น?',
     },
     unfixed: 'ไม่มีใครเฝ้า DLQ',
     failure: ({ failed }) => `ในสามวันมี ${failed} ออเดอร์ล้มเหลวและเข้า [#dlq:DLQ] โดยไม่มีใครรู้`,
@@ -69,7 +69,7 @@ export const words: StopText = {
     cause: {
       setup:
         '[worker:ระบบ billing] อ่าน [message:ออเดอร์] จาก [queue:queue] แล้วตอบ [#ack:ack]\nพอครบห้าวัน จะมี [worker:service ใหม่] มาอ่านออเดอร์ทั้งหมดไปทำรายงาน',
-      ask: 'Service ใหม่จะอ่านได้กี่ออเดอร์?',
+      ask: 'พอ service ใหม่เริ่มอ่าน จะเกิดอะไรขึ้น?',
     },
     unfixed: 'Queue ที่มี retention 4 วัน',
     failure: ({ read, orders }) =>
