@@ -160,7 +160,7 @@ test.describe('with motion', () => {
     await expect(never).toContainText('฿0');
     await expect(result(page)).toContainText(words.drag);
     await test.step('a suffix is read exactly or rejected', async () => {
-      const rejected = { 'v2~compare': 'link_newer', 'v1~compare~bolt9': 'link_broken', 'v1~compare~other': 'link_broken' } as const;
+      const rejected = { 'v3~compare': 'link_newer', 'v1~compare~bolt9': 'link_broken', 'v1~compare~other': 'link_broken' } as const;
       for (const [suffix, code] of Object.entries(rejected)) {
         await turnTo(page, `1.delivery....at-least-once/${suffix}`);
         await expect(page.getByRole('alert')).toHaveText(text.errors.of[code]({}));

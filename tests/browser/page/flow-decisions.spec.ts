@@ -78,6 +78,37 @@ test('the failure of an answered stop offers every option again', async ({ page,
   await expect(page.locator('[data-option] .result')).toHaveCount(0);
 });
 
+test('the options of an answered stop have their question', async ({ page, opened }) => {
+  for (const { start, right } of flowDecisions) {
+    await opened(start);
+    await causeFailure(page);
+    const question = await page.locator('.due').innerText();
+    await choose(page, right);
+    await expect(page.locator('.due')).toHaveCount(0);
+    await page.locator('[data-action=others]').click();
+    await expect(page.locator('.due'), start).toHaveText(question);
+    await page.getByRole('button', { name: en.actions.undo, exact: true }).click();
+    await expect(page.locator(`[data-option=${right}]`)).toBeVisible();
+    await expect(page.locator('.due'), start).toHaveText(question);
+  }
+});
+
+test('a first step asks for no number, since it has nowhere to enter one', async ({ page, opened }) => {
+  for (const { start } of flowDecisions) {
+    await opened(start);
+    await expect(page.locator('.due'), start).toHaveText(/^What /);
+  }
+});
+
+test('the stop on poison messages states its retry limit in one way', async ({ page, opened }) => {
+  await opened('poison');
+  await causeFailure(page);
+  const option = await page.locator('[data-option=inPlace]').innerText();
+  await choose(page, 'park');
+  const takeaway = await page.locator('.summary').textContent();
+  expect(`${option} ${takeaway}`.match(/(\d+|five|six) (retries|attempts)/g)).toEqual(['5 retries', '5 retries', '5 retries']);
+});
+
 for (const decision of flowDecisions) {
   test(`once ${decision.id} is answered, every value of its dials runs its own picture, unscored`, async ({ page, opened }) => {
     await opened(decision.start);
@@ -99,7 +130,7 @@ for (const decision of flowDecisions) {
     expect(pictures.size).toBeGreaterThan(2);
     await expect(page.locator('.dock .banner')).toHaveText(`${flowTexts.en.dialed} ${flowTexts.en.notScored}`);
     await expect(page.locator('dlq-lab-flow-stage, .panels')).toHaveCount(0);
-    await expect(page).toHaveURL(({ hash }) => hash === `#${decision.options[decision.right]}`);
+    await expect(page).toHaveURL(({ hash }) => hash.endsWith('/v2~dialed'));
     expect(await stored()).toEqual(before);
   });
 }

@@ -207,5 +207,5 @@ test('after a redrive of all at once, each release of the slider runs that rate'
 
 test('the drain exercise counts its goal from the restart, as its title does', async ({ page }) => {
   await page.goto('./flow-levels.html?lang=en#drain-in-an-hour');
-  await expect(page.getByText(/Time until caught up: at most (1 h|60 min)/)).toBeVisible();
+  await expect(page.getByText(/Time until first caught up: at most (1 h|60 min)/)).toBeVisible();
 });

@@ -153,7 +153,7 @@ test('each scene has its picture from the core, is mended where it plays, and is
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, words.stage.csv)]);
     expect(file.suggestedFilename()).toBe('dlq-lab-poison-waiting.csv');
     const lines = readFileSync(await file.path(), 'utf8').trim().split('\r\n');
-    expect(lines[0]).toBe('at_ms,"Try again until it works","Six tries, then DLQ"');
+    expect(lines[0]).toBe('at_ms,"Unlimited retries","Retry queue + DLQ"');
     expect(lines).toHaveLength(402);
   });
   await choose(page, 'idle-consumers');

@@ -126,7 +126,7 @@ test('what differs is told in words, the chart in a sentence, a table and a CSV,
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, words.csv)]);
   expect(file.suggestedFilename()).toBe('dlq-lab-poison-lag.csv');
   const lines = readFileSync(await file.path(), 'utf8').trim().split('\r\n');
-  expect(lines[0]).toBe('until_ms,"This world","Retried in place, without end"');
+  expect(lines[0]).toBe('until_ms,"Retry queue + DLQ","Unlimited retries"');
   expect(lines).toHaveLength(601);
   expect(lines.at(-1)).toMatch(/^600000,\d+,5\d{5}$/);
   await test.step('a dead letter keeps what was written down of it', async () => {
@@ -340,6 +340,6 @@ test.describe('in Thai', () => {
     await tabTo('button', said.csv, 'Shift+Tab');
     const [file] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
     expect(file.suggestedFilename()).toBe('dlq-lab-redrive-lag.csv');
-    expect(readFileSync(await file.path(), 'utf8')).toContain(withoutJoiners(said.csvColumns.twins.canary));
+    expect(readFileSync(await file.path(), 'utf8')).toContain(withoutJoiners(said.twins.canary));
   });
 });

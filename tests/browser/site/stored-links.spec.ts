@@ -100,6 +100,12 @@ test('each view suffix shows what it did, and Share keeps it', async ({ page }) 
   }
 });
 
+test('each link with moved dials shows its run in its stop’s picture', async ({ page }) => {
+  const links = readJsonSample<SharedLink[]>('links/view-suffix/2/dials.json');
+  expect(links).toHaveLength(6);
+  for (const { link, shows } of links) await expectRestored(page, link, () => page.locator('.headline .figure').allInnerTexts(), [shows]);
+});
+
 test('the version 2 code links open in Python', async ({ page }) => {
   const links = readJsonSample<{ code: string; starter: string }>('links/code/2/python.json');
   const editor = page.locator('.cm-content');

@@ -125,7 +125,7 @@ export function chartsPanel(
       </div>
     </details>
     <div class="buttons">
-      <button @click=${() => download(`dlq-lab-${view.scene}-${chart}.csv`, 'text/csv', csvOf(linesOf(chart, view, runs, { ...words, ...words.csvColumns }), ends, 'until_ms'))}>${words.csv}</button>
+      <button @click=${() => download(`dlq-lab-${view.scene}-${chart}.csv`, 'text/csv', csvOf(lines, ends, 'until_ms'))}>${words.csv}</button>
     </div>
   </section>`;
 }

@@ -187,15 +187,24 @@ async function earlier(link: string, undone: number, world: number, span: Span):
 }
 
 /** For the decisions, whose runs are short enough for one slice. The page's lab stays where it is. */
-function record(link: string, times: number[], settings: Record<string, number> = {}): Recording {
+function record(link: string, times: number[]): Recording {
   const lab = new FlowLab();
   lab.open(link);
-  for (const [code, value] of Object.entries(settings)) lab.set(code, String(value));
   lab.prepare(true);
   while (!lab.run(0, SHARE));
   const recording = { settings: lab.view().settings, figures: lab.figures(0), snapshots: lab.snapshots(Uint32Array.from(times)) } as Recording;
   lab.free();
   return recording;
+}
+
+/** The link of the same run with other settings. */
+function withSettings(link: string, settings: Record<string, number>): string {
+  const lab = new FlowLab();
+  lab.open(link);
+  for (const [code, value] of Object.entries(settings)) lab.set(code, String(value));
+  const changed = lab.link('');
+  lab.free();
+  return changed;
 }
 
 const pageLab = () => (instance ??= new FlowLab());
@@ -224,6 +233,7 @@ export const flowMethods = {
   tracks: (worlds: number[], span: Span, isDrawn: boolean) => follow(pageLab(), worlds, span, isDrawn),
   earlier,
   record,
+  withSettings,
   /** What an alert would have told in each run, beyond an age or a count; null when that is no number. */
   alarms: (isAge: boolean, threshold: string) => pageLab().alarms(isAge, threshold) as Alarms[] | null,
   /** The partitions that years ahead need, or what is wrong with a number. */

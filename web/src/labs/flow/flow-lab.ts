@@ -129,7 +129,10 @@ export class FlowLabElement extends LabShell {
     const session = this.#session;
     if (isScene(start)) return session.begin(start);
     const read = readView(start, viewFields);
-    if (!isRefused(read)) return session.apply({ open: read.link }, { suffix: read.view });
+    if (!isRefused(read)) {
+      if (read.view.dialed) this.showsDials = true;
+      return session.apply({ open: read.link }, { suffix: read.view });
+    }
     if (!session.view) await session.begin(DEFAULT_SCENE);
     this.rejectLink(start, read);
   }
@@ -142,11 +145,8 @@ export class FlowLabElement extends LabShell {
   };
 
   protected override omitted(): string {
-    const { forms, isComplete, analysis, decisions } = this.#session;
-    return describeOmissions(
-      { refused: forms.isInvalid, stopped: !isComplete, flowPanels: analysis.isOpen || decisions?.isDialed === true },
-      this.language,
-    );
+    const { forms, isComplete, analysis } = this.#session;
+    return describeOmissions({ refused: forms.isInvalid, stopped: !isComplete, flowPanels: analysis.isOpen }, this.language);
   }
 
   protected override menu(): Menu | undefined {

@@ -13,11 +13,11 @@ import type { ShownRun } from './timeline.ts';
 import type { Units } from './units.ts';
 import type { FlowText } from './words.en.ts';
 
-function downloadTracks({ view, tracks }: ShownRun, { csvColumns }: FlowText): void {
+function downloadTracks({ view, tracks }: ShownRun, words: FlowText): void {
   const frames = tracks.map((track) => new Frames(track));
   const [first] = frames;
   if (!first) return;
-  const names = view.is_shipped ? csvColumns.worlds[view.scene] : view.compared.map(([world]) => worldNames(view, csvColumns)[world]);
+  const names = view.compared.map(([world]) => worldNames(view, words)[world]);
   const lines = frames.map(({ values }, index) => ({ label: names[index] ?? '', values }));
   const times = [...first.values].map((_, frame) => Math.round(first.time(frame)));
   download(`dlq-lab-${view.scene}-${first.gauge}.csv`, 'text/csv', csvOf(lines, times, 'at_ms'));

@@ -12,7 +12,7 @@ import { fixedAt } from './fix.ts';
 import type { Run, SceneAction, Span, Stand } from './flow-answers.ts';
 import type { Flows } from './flow-client.ts';
 import { Forms } from './forms.ts';
-import { type FlowLinkView, fitsRun } from './link-view.ts';
+import { dialedLink, type FlowLinkView, fitsRun } from './link-view.ts';
 import type { Limits, Mode } from './mode.ts';
 import { Timeline } from './timeline.ts';
 
@@ -149,18 +149,21 @@ export class Session {
     host.requestUpdate();
     const reply = await this.ask((worker) => worker.do(action));
     if (reply) this.forms.updateDrafts(action, reply.fault);
+    const isDialed = reply && suffix?.dialed && !reply.badLink;
+    const experiment = isDialed ? await this.decisions?.experimentAt(reply.view.scene, reply.link) : undefined;
     if (!reply || isOutdated()) return;
     this.#answered = this.#actions;
 
-    const previous = { scene: this.view?.scene, length: this.length, link: this.link, phase: this.choice?.phase };
-    this.mode = this.#modeAfter(action, reply, choice);
+    const previous = { scene: this.view?.scene, length: this.length, link: this.link, kind: this.mode.kind, choice: this.choice };
+    this.mode = this.#modeAfter(action, reply, choice ?? experiment);
     this.view = this.mode.kind === 'comparison' ? reply.view : withoutVariants(reply.view);
     this.link = reply.link;
     this.#reportLink(action, reply, suffix);
 
     const isNewScene = reply.view.scene !== previous.scene;
     const isNewRange = isNewScene || this.length !== previous.length;
-    const isSameRun = this.link === previous.link;
+    // A comparison runs the link's variants too.
+    const isSameRun = this.link === previous.link && this.mode.kind === previous.kind;
     const isWithinRun = !isNewRange && ('take' in action || 'go' in action);
     this.forms.update(action, reply, isNewScene);
     this.analysis.update(action, reply.view, { isNewScene, isNewRange });
@@ -169,7 +172,8 @@ export class Session {
     this.changed();
 
     if (isSameRun && this.runs.length > 0 && !this.progress) {
-      if (this.choice?.phase !== previous.phase) this.#emitStep(false, isUntouched);
+      const isOtherStep = this.choice?.phase !== previous.choice?.phase || this.choice?.isExperiment !== previous.choice?.isExperiment;
+      if (isOtherStep) this.#emitStep(false, isUntouched);
       // An action cancels the worker's tracking.
       if (timeline.isLoading || 'begin' in action || timeline.opening) await timeline.load();
       else await this.decisions?.show(this.choice);
@@ -185,10 +189,12 @@ export class Session {
   }
 
   #reportLink(action: SceneAction, { link, badLink }: Stand, suffix: FlowLinkView | undefined): void {
-    const refused = (badLink as Refused | null) ?? (suffix && !fitsRun(suffix, this.length) ? brokenLink() : undefined);
+    const fits = suffix?.dialed ? this.choice?.isExperiment : !suffix || fitsRun(suffix, this.length);
+    const refused = (badLink as Refused | null) ?? (fits ? undefined : brokenLink());
     this.timeline.opening = refused || this.mode.kind !== 'comparison' ? undefined : suffix;
     this.viewLink.set(this.choice ? linkOf(this.choice) : link);
-    if (refused && 'open' in action) this.host.rejectLink(withView(action.open, suffix ?? {}), refused);
+    if (refused && 'open' in action)
+      this.host.rejectLink(suffix?.dialed ? dialedLink(action.open) : withView(action.open, suffix ?? {}), refused);
   }
 
   #clear(): void {

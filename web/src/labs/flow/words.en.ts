@@ -1,7 +1,6 @@
 // The words of the flows in English.
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
-import { csvColumns } from './csv-columns/words.en.ts';
 import type { InterventionRefusal } from './flow-answers.ts';
 import type { Cause, Choice, Gauge, InterventionName, Parameter, Series, SettingProblem, Stand, TwinName, Unit } from '../../core/types/flow.ts';
 import type { Topic } from './outline.ts';
@@ -124,7 +123,6 @@ export const words = {
     partitions: 'Partitions',
     backlog: 'Consumer lag and backlogs',
   } satisfies Record<Topic, string>,
-  csvColumns,
   customized: 'This scenario has custom settings. Reset undoes your changes.',
   checklist: 'Review your own system with the production checklist',
   run: 'Run',
@@ -158,7 +156,7 @@ export const words = {
     age50: 'Latency, median',
     age99: 'Latency, p99',
     age_max: 'Latency, maximum',
-    drained: 'Time until caught up',
+    drained: 'Time until first caught up',
     tries: 'Attempts',
     failures: 'Failed attempts',
     overloaded: 'Throttled calls',

@@ -1,5 +1,4 @@
 // The words of the flows in Thai.
-import { csvColumns } from './csv-columns/words.th.ts';
 import type { FlowText } from './words.en.ts';
 
 export const words: FlowText = {
@@ -107,7 +106,6 @@ export const words: FlowText = {
     csv: 'ดาวน์โหลดกราฟหลัก (CSV)',
   },
   topics: { failures: 'Retry และ DLQ', delivery: 'การส่งข้อความและ replay', partitions: 'Partition', backlog: 'Consumer lag และ backlog' },
-  csvColumns,
   customized: 'สถานการณ์นี้ถูกปรับค่าแล้ว กด “เริ่มใหม่” เพื่อยกเลิกสิ่งที่คุณเปลี่ยน',
   checklist: 'ตรวจระบบของคุณด้วย checklist ก่อนใช้จริง',
   run: 'เริ่มจำลอง',
@@ -141,7 +139,7 @@ export const words: FlowText = {
     age50: 'Latency (p50)',
     age99: 'Latency p99',
     age_max: 'Latency สูงสุด',
-    drained: 'เวลาที่ backlog หมด',
+    drained: 'เวลาที่ backlog หมดครั้งแรก',
     tries: 'จำนวน attempt',
     failures: 'จำนวนครั้งที่ล้มเหลว',
     overloaded: 'Call ที่ถูกปฏิเสธ',

@@ -15,7 +15,7 @@ import { type Ending, endingParts } from './ending.ts';
 import { optionButtons } from './options.ts';
 import { type PointsOf, withOwnCrash } from './own-crash.ts';
 import { decisionStyles } from './styles.ts';
-import { type Choice, choiceAt, type Decision, type DecisionWords, isRight, linkOf, startOf } from './table.ts';
+import { type Choice, choiceAt, type Decision, type DecisionWords, experimentOf, isRight, linkOf, startOf } from './table.ts';
 
 export interface DecisionView<Facts> extends Ending {
   choice: Choice;
@@ -108,6 +108,11 @@ export class DecisionStep {
     this.#go(choice, choice.phase === 'start' ? '[data-cause]' : '[data-forward], .due');
   }
 
+  /** Plays a run with the learner's own settings. Undo returns from it. */
+  experiment(decision: Decision, link: string): void {
+    this.#go(experimentOf(decision, link));
+  }
+
   /** Whether the learner has tried enough, so that the harmful cause is pointed out. */
   isHinting(decision: Decision): boolean {
     return this.#harmless(decision).length >= ATTEMPTS_BEFORE_HINT;
@@ -131,7 +136,7 @@ export class DecisionStep {
 
   dock<Facts>(view: DecisionView<Facts>): unknown {
     const { choice, words, points, share, reopenStart } = view;
-    const { decision, option, phase } = choice;
+    const { decision, option, phase, isExperiment = false } = choice;
     const host = this.#host;
     // A lab can have several stops, and Undo stays on this one.
     this.#history = this.#history.filter(
@@ -140,9 +145,13 @@ export class DecisionStep {
     if (this.#isPending && view.facts !== undefined && (this.player.isAtEnd || phase === 'start')) this.#arrive();
     const facts = this.#isPending ? undefined : view.facts;
     if (facts !== undefined) this.#record(choice, facts);
-    const isAsking = option !== undefined || (!phase && !this.#isPending);
+    const isAsking = option !== undefined || isExperiment || (!phase && !this.#isPending);
+    const isNamed = isAsking && this.#hasRunRight(choice);
+    const isShowingFix = isNamed && (isRight(choice) || isExperiment) && !this.#isComparing;
     const controls: Controls = {
       ...(isAsking ? this.#answerControls(view) : this.#causeControls(view)),
+      // The options always have their question, also once it is answered.
+      ...(isAsking && !isShowingFix && { due: words.question }),
       undo: { isEnabled: linkOf(choice) !== linkOf(startOf(decision)) || this.#history.length > 1, run: () => this.#undo(choice) },
       reset: { run: () => reopenStart?.() || this.restart(this.firstOf(decision)) },
       share: share && { run: share },
@@ -155,8 +164,6 @@ export class DecisionStep {
       : result
         ? { story: setup && html`<p class="setup">${withCast(setup)}</p>` }
         : { messages: setup && spokenLine('setup', setup, withCast(setup)) };
-    const isNamed = isAsking && this.#hasRunRight(choice);
-    const isShowingFix = isNamed && isRight(choice) && !this.#isComparing;
     const ending = {
       ...view,
       code: isNamed ? view.code : undefined,
@@ -182,8 +189,8 @@ export class DecisionStep {
     return { forward: { name: 'retry', label: this.#host.text.decision.retry, run: () => this.#go(startOf(decision), '[data-cause]') } };
   }
 
-  #answerControls<Facts>({ choice, words, onward }: DecisionView<Facts>): Controls {
-    if (!this.#hasRunRight(choice)) return { due: words.question };
+  #answerControls<Facts>({ choice, onward }: DecisionView<Facts>): Controls {
+    if (!this.#hasRunRight(choice)) return {};
     const next = this.#followUp(choice.decision);
     // A follow-up without a start of its own is about the right option's run.
     const solved = () => this.#firstRun({ decision: choice.decision, option: choice.decision.right });
@@ -200,8 +207,8 @@ export class DecisionStep {
   }
 
   #record(choice: Choice, facts: unknown): void {
-    const { decision, option, phase } = choice;
-    if (!option && !phase) this.#failures.set(decision, { facts, link: linkOf(choice) });
+    const { decision, option, phase, isExperiment } = choice;
+    if (!option && !phase && !isExperiment) this.#failures.set(decision, { facts, link: linkOf(choice) });
     if (option && (choice.crash || linkOf(choice) === decision.options[option]))
       this.#runs.set(decision, (this.#runs.get(decision) ?? new Map()).set(option, facts));
   }
@@ -219,6 +226,7 @@ export class DecisionStep {
   }
 
   #hasRunRight(choice: Choice): boolean {
+    if (choice.isExperiment) return true;
     return (isRight(choice) && !this.#isPending) || this.#runs.get(choice.decision)?.has(choice.decision.right) === true;
   }
 

@@ -53,10 +53,14 @@ export interface Choice {
   readonly link?: string | undefined;
   /** On an option's first run: whether it has the learner's crash. */
   readonly crash?: 'own' | 'other';
+  /** `link` has the learner's own settings. The run follows the answer, and is neither the failure nor an option. */
+  readonly isExperiment?: true;
 }
 
 export const startOf = (decision: Decision): Choice =>
   decision.start === undefined ? { decision, option: undefined } : { decision, option: undefined, phase: 'start', link: decision.start };
+
+export const experimentOf = (decision: Decision, link: string): Choice => ({ decision, option: undefined, link, isExperiment: true });
 
 export const linkOf = ({ decision, option, link }: Choice): string => link ?? decision.options[option ?? ''] ?? decision.failure;
 

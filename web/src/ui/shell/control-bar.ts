@@ -109,7 +109,7 @@ export interface LabAction extends Control {
 export interface Controls {
   /** Does the next useful thing. It is disabled only while the lab is busy, never as an instruction. */
   forward?: LabAction | undefined;
-  /** While an answer is due there is no forward button, and this sentence asks for the answer. */
+  /** Asks for an answer. Until the right one has been given, there is no forward button. */
   due?: string | undefined;
   actions?: LabAction[];
   play?: (Control & { isPlaying: boolean }) | undefined;

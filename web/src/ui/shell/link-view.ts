@@ -2,12 +2,13 @@
 //
 // A field is a lowercase name, with up to nine digits if it is a number; each lab lists its own in `viewFields`. The suffix
 // is written only where the link alone would show something else. An unknown or repeated field is refused as `link_broken`,
-// and a later version as `link_newer`. Only the lab that wrote a suffix reads it; the library and the CLI ignore it.
+// and a later version as `link_newer`. Version 2 is written only with a field that version 1 lacks: the flow lab's `dialed`.
+// Only the lab that wrote a suffix reads it; the library and the CLI ignore it.
 import type { ReactiveController } from 'lit';
 import type { Refused } from '../../core/refused.ts';
 import { brokenLink, type LabShell } from './lab-shell.ts';
 
-const VERSION = 1;
+const LATEST_VERSION = 2;
 
 /** The names that a lab's suffix may have. */
 export type ViewFields = Readonly<Record<string, 'flag' | 'number'>>;
@@ -17,11 +18,11 @@ export type View<Fields extends ViewFields = ViewFields> = {
   -readonly [Name in keyof Fields]?: { flag: boolean; number: number }[Fields[Name]] | undefined;
 };
 
-export function withView(link: string, view: View): string {
+export function withView(link: string, view: View, version = 1): string {
   const parts = Object.entries(view)
     .filter(([, value]) => value !== undefined && value !== false)
     .map(([name, value]) => (value === true ? name : `${name}${value}`));
-  return link && parts.length > 0 ? `${link}/v${VERSION}~${parts.join('~')}` : link;
+  return link && parts.length > 0 ? `${link}/v${version}~${parts.join('~')}` : link;
 }
 
 /** Splits a link into the core's part and the view. The suffix is read exactly or refused. */
@@ -29,7 +30,7 @@ export function readView<Fields extends ViewFields>(text: string, fields: Fields
   if (!text.includes('/')) return { link: text, view: {} };
   const [, link, version, parts = ''] = /^([^/]+)\/v([1-9]\d*)~(.+)$/.exec(text) ?? [];
   if (!link) return brokenLink();
-  if (Number(version) > VERSION) return Object.assign(brokenLink(), { code: 'link_newer' });
+  if (Number(version) > LATEST_VERSION) return Object.assign(brokenLink(), { code: 'link_newer' });
   const view: View = {};
   for (const part of parts.split('~')) {
     const [, name = '', digits] = /^([a-z]+)(\d{1,9})?$/.exec(part) ?? [];

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Parameter, Scene } from '../../../core/types/flow.ts';
 import { type Figure, headline } from '../../../ui/decision/headline.ts';
 import { captionOf, DecisionStep, type DecisionView } from '../../../ui/decision/step.ts';
-import { type Choice, type Decision, linkOf } from '../../../ui/decision/table.ts';
+import { type Choice, type Decision, experimentOf, linkOf } from '../../../ui/decision/table.ts';
 import { decisionPace } from '../../../ui/picture/player.ts';
 import { playerFrames } from '../../../ui/picture/player-frames.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
@@ -11,6 +11,7 @@ import { decisions } from '../decisions.ts';
 import { faultControls, type Inject } from '../fault-controls.ts';
 import { faultTime } from '../faults.ts';
 import { Frames } from '../frames.ts';
+import { dialedLink } from '../link-view.ts';
 import type { Session } from '../session.ts';
 import { flowTexts } from '../words.en.ts';
 import { consumerLagTopic } from './consumer-lag.ts';
@@ -37,7 +38,7 @@ const topics = [
 const topicOf = ({ decision }: Choice) => topics.find((topic) => topic.decision === decision) as LiveTopic<unknown>;
 
 /** Step 1 is the failure's run, paused. */
-const runLink = ({ decision, option }: Choice): string => linkOf({ decision, option });
+const runLink = (choice: Choice): string => (choice.phase === 'start' ? choice.decision.failure : linkOf(choice));
 
 const failureOf = ({ decision }: Choice): Choice => ({ decision, option: undefined });
 
@@ -58,10 +59,8 @@ export class FlowDecisions {
   #requested: Choice | undefined;
   /** It stays until the requested run is recorded. */
   #shown: Choice | undefined;
-  /** What the learner has set with the dials, on top of the shown choice. */
-  #settings: Partial<Record<Parameter, number>> = {};
-  /** The run with those settings. It takes the choice's place in the picture. */
-  #dialed: RecordedRun | undefined;
+  /** Each move of a dial starts from the run of the move before it. */
+  #lastMove = Promise.resolve();
 
   constructor(session: Session) {
     this.#session = session;
@@ -85,12 +84,22 @@ export class FlowDecisions {
     return this.#shown !== undefined && !this.#shown.phase && this.step.isAnswered(this.#shown);
   }
 
-  get isDialed(): boolean {
-    return this.#dialed !== undefined;
-  }
-
   of(scene: string): Decision | undefined {
     return topics.find((topic) => topic.scene === scene)?.decision;
+  }
+
+  /**
+   * The experiment that a run is, if it differs from one of its decision's only in the settings that have dials.
+   * The picture cannot draw just any run.
+   */
+  async experimentAt(scene: Scene, link: string): Promise<Choice | undefined> {
+    const topic = topics.find((it) => it.scene === scene);
+    if (!topic) return undefined;
+    const { decision, dials } = topic;
+    const firstValues = Object.fromEntries(Object.entries(dials).map(([code, [first = 0]]) => [code, first]));
+    const withFirstValues = (it: string) => this.#session.ask((worker) => worker.withSettings(it, firstValues));
+    const [own, ...known] = await Promise.all([link, decision.failure, ...Object.values(decision.options)].map(withFirstValues));
+    return known.includes(own) ? experimentOf(decision, dialedLink(link)) : undefined;
   }
 
   readonly restart = (): void => this.#shown && this.step.restart(this.#shown.decision);
@@ -100,8 +109,6 @@ export class FlowDecisions {
     const { player } = this.step;
     if (!isPressed && choice === this.#shown && choice === this.#requested) return;
     this.#requested = choice;
-    this.#settings = {};
-    this.#dialed = undefined;
     player.pause();
     if (!choice) {
       this.#shown = undefined;
@@ -122,8 +129,8 @@ export class FlowDecisions {
     else player.show(durations);
   }
 
-  async #record(topic: LiveTopic<unknown>, link: string, settings = {}): Promise<RecordedRun | undefined> {
-    const recording = await this.#session.ask((worker) => worker.record(link, topic.times, settings));
+  async #record(topic: LiveTopic<unknown>, link: string): Promise<RecordedRun | undefined> {
+    const recording = await this.#session.ask((worker) => worker.record(link, topic.times));
     return recording && { recording, facts: topic.read(recording) };
   }
 
@@ -133,17 +140,19 @@ export class FlowDecisions {
     if (!shown || !this.isAnswered) return nothing;
     const { forms, host } = this.#session;
     const { dials, implied } = topicOf(shown);
-    const { recording } = this.#frame(shown, 0, this.#dialed);
-    const set = (code: Parameter, value: number) => void this.#dial(shown, { ...this.#settings, ...implied?.[code], [code]: value });
+    const { recording } = this.#frame(shown, 0);
+    const set = (code: Parameter, value: number): void => {
+      this.#lastMove = this.#lastMove.then(() => this.#dial(shown.decision, { ...implied?.[code], [code]: value }));
+    };
     return dialsPanel({ dials, parameters: forms.parameters, recording, language: host.language, set });
   }
 
-  async #dial(shown: Choice, settings: Partial<Record<Parameter, number>>): Promise<void> {
-    this.#settings = settings;
-    const run = await this.#record(topicOf(shown), runLink(shown), settings);
-    if (settings !== this.#settings) return;
-    this.#dialed = run;
-    this.step.player.play(durationsOf(topicOf(shown)));
+  async #dial(decision: Decision, settings: Partial<Record<Parameter, number>>): Promise<void> {
+    const from = this.#requested;
+    if (from?.decision !== decision) return;
+    const link = await this.#session.ask((worker) => worker.withSettings(runLink(from), settings));
+    if (!link || from !== this.#requested) return;
+    this.step.experiment(decision, dialedLink(link));
     this.#session.host.renderRoot.querySelector('.card.decision')?.scrollIntoView({ block: 'nearest' });
   }
 
@@ -155,8 +164,8 @@ export class FlowDecisions {
     return Math.floor(topicOf(choice).times[this.#position(choice)] ?? 0);
   }
 
-  #frame(choice: Choice, position: number, run = this.#runs.get(runLink(choice))): TopicFrame<unknown> {
-    return { ...(run as RecordedRun), position, language: this.#session.host.language, option: choice.option };
+  #frame(choice: Choice, position: number): TopicFrame<unknown> {
+    return { ...(this.#runs.get(runLink(choice)) as RecordedRun), position, language: this.#session.host.language };
   }
 
   render(actions: Pick<DecisionView<unknown>, 'onward' | 'share' | 'takeaway' | 'experiment'>): unknown {
@@ -166,15 +175,15 @@ export class FlowDecisions {
     const { language, text, selfStudy } = this.#session.host;
     const topic = topicOf(shown);
     const words = topic.words(language);
-    const unfixed = shown.option && !this.#dialed ? topic.headline(this.#frame(failureOf(shown), topic.times.length - 1)) : undefined;
+    const unfixed = shown.option ? topic.headline(this.#frame(failureOf(shown), topic.times.length - 1)) : undefined;
     const { dialed, notScored } = flowTexts[language];
-    const note = this.#dialed && (selfStudy ? dialed : `${dialed} ${notScored}`);
+    const note = shown.isExperiment && (selfStudy ? dialed : `${dialed} ${notScored}`);
     const top = (figure: Figure) => {
       const was = unfixed?.label === figure.label ? unfixed.value : undefined;
       return headline({ ...figure, caption: note ? text.experiment : captionOf(shown, words), was }, text, step.player);
     };
     const choice = this.#requested?.decision === shown.decision ? this.#requested : shown;
-    const picture = (frame = this.#frame(shown, this.#position(shown), this.#dialed)) => html`${top(topic.headline(frame))}
+    const picture = (frame = this.#frame(shown, this.#position(shown))) => html`${top(topic.headline(frame))}
         <div class="outcome" aria-hidden=${step.player.isPlaying || nothing} ${keepInView()}>${topic.picture(frame)}</div>
         ${shown.phase === 'start' ? this.#cause(shown, words.button) : this.#experimentControls(shown)}`;
     return html`<div class="card decision" @click=${step.player.onTap}>${playerFrames(step.player, picture)}</div>
@@ -188,7 +197,7 @@ export class FlowDecisions {
   #experimentControls(shown: Choice): unknown {
     const { analysis, timeline, host, view, length } = this.#session;
     const track = timeline.shown?.tracks[0];
-    if (!analysis.isOpen || !track || !view || this.#dialed) return nothing;
+    if (!analysis.isOpen || !track || !view) return nothing;
     const at = this.#time(shown);
     const inject: Inject = (fault, numbers) => timeline.inject(fault, faultTime(at, timeline.span, length, view), numbers);
     return html`<div class="playback" @click=${revealPicture}>${this.step.player.transport(host.text)}${faultControls(new Frames(track), at, inject, flowTexts[host.language])}</div>`;

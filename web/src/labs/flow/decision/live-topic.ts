@@ -12,8 +12,6 @@ export interface TopicFrame<Facts> {
   position: number;
   language: Language;
   facts: Facts;
-  /** Undefined in the run without a fix. */
-  option: string | undefined;
 }
 
 export interface LiveTopic<Facts> {

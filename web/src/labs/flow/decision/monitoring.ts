@@ -1,6 +1,7 @@
 // DLQ monitoring: how long a failed order goes unseen, and how many pages it costs to see it sooner.
 import { monitoring } from '../decisions.ts';
 import { stateAt } from '../scenes/frame.ts';
+import { formatWait } from '../scenes/pager.ts';
 import { scenePicture } from '../scenes/picture.ts';
 import { stopTexts } from '../scenes/stops/words.en.ts';
 import { sceneTexts } from '../scenes/words.en.ts';
@@ -29,7 +30,7 @@ export const monitoringTopic: LiveTopic<MonitoringFacts> = {
     const { longest_unseen } = stateAt(recording, position);
     return {
       label: stopTexts[language].monitoring.headline,
-      value: sceneTexts[language].hours(Math.round(longest_unseen / HOUR)),
+      value: formatWait(longest_unseen, sceneTexts[language]),
       tone: toneOf(longest_unseen > MAX_UNSEEN),
     };
   },

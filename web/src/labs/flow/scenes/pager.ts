@@ -2,7 +2,7 @@
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import type { Snapshot } from '../../../core/types/flow.ts';
 import { cast } from '../../../ui/picture/cast.ts';
-import { DAY, HOUR, MAX_UNSEEN } from '../decision/topic.ts';
+import { DAY, HOUR, MAX_UNSEEN, MINUTE } from '../decision/topic.ts';
 import { percent } from '../mechanisms/picture.ts';
 import { envelope, pile, pileViewBox } from './envelopes.ts';
 import type { SceneFrame } from './frame.ts';
@@ -17,6 +17,12 @@ const FALL = 5;
 /** The model writes a daily review as an alert that is answered at once, in one hour of the day. That pages nobody. */
 const isPaging = (setting: SceneFrame['setting']): boolean =>
   setting('response') > (setting('hours_until') - setting('hours_from') === 1 ? 1 : 0);
+
+/** In whole hours, or in minutes where that would round a wait away. */
+export function formatWait(milliseconds: number, words: SceneFrame['words']): string {
+  const minutes = Math.round(milliseconds / MINUTE);
+  return minutes > 0 && minutes < 60 ? words.minutes(minutes) : words.hours(Math.round(milliseconds / HOUR));
+}
 
 export const pagerStyles = css`
   .pager .system {
@@ -117,7 +123,7 @@ function history(frame: SceneFrame): TemplateResult {
   const ticks = [0, step, 2 * step].filter((time) => time < length * 0.8);
   const tone = now.longest_unseen > MAX_UNSEEN ? 'bad' : 'good';
   return html`<div class="history">
-    <span>${words.pager.wait}<br /><b data-tone=${tone}>${words.hours(Math.round(now.longest_unseen / HOUR))}</b></span>
+    <span>${words.pager.wait}<br /><b data-tone=${tone}>${formatWait(now.longest_unseen, words)}</b></span>
     ${plot('waits', tone, `M0 0${waits}V0z`)}
     <span aria-hidden="true">${words.pager.marks[field]}</span> ${plot('marks', field === 'pages' ? 'aside' : 'good', marks.join(''))}
     <span></span>

@@ -4,6 +4,7 @@ import { translated } from '../../../ui/text/language.ts';
 
 export const words = {
   day: (number: number) => `Day ${number}`,
+  minutes: (value: number) => `${value} min`,
   hours: (value: number) => `${value} h`,
   tape: {
     order: 'Orders, oldest first →',

@@ -3,6 +3,7 @@ import type { SceneText } from './words.en.ts';
 
 export const words: SceneText = {
   day: (number) => `วันที่ ${number}`,
+  minutes: (value) => `${value} นาที`,
   hours: (value) => `${value} ชม.`,
   tape: {
     order: 'ออเดอร์ เรียงจากเก่าไปใหม่ →',
