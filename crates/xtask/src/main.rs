@@ -55,7 +55,7 @@ usage: cargo xtask COMMAND
   conformance FILE...   compare files of vectors with the core
   pictures              remake the README's recording and the manual's screenshots; needs ffmpeg
   bench                 measure, as ratios within one run
-  fuzz MINUTES [TARGET] fuzz letters, triage-new, crontabs, config, or one config format such as terraform
+  fuzz MINUTES [TARGET] fuzz letters, triage-new, crontabs, source, config, or one config format such as terraform
   commands              run the commands that the page prints for dead letters, and record what arrives
   map                   print what each file is, folder by folder
 ";

@@ -73,10 +73,12 @@ const IN_FLIGHT = 16;
 
 /** How each stop's headline follows from its metrics and its two CSV files. */
 const agreements: Record<string, Agreement> = {
-  poison({ figure, metric, main, chart }, { headline }) {
+  poison({ figure, metric, main, chart }, { headline, dials }) {
     if (headline.startsWith('Longest wait')) expectNear(figure, metric('age_max'), 1);
-    else expectNear(figure, metric('waiting') + metric('lost'), IN_FLIGHT);
-    expectNear(lastValue(main), metric('waiting'), IN_FLIGHT);
+    else expectNear(figure, lastValue(main) + metric('lost'), IN_FLIGHT);
+    // The backlog also has the messages in a retry queue, which block nothing.
+    if (dials.includes('in place')) expectNear(lastValue(main), metric('waiting'), IN_FLIGHT);
+    else expect(metric('waiting')).toBeGreaterThanOrEqual(lastValue(main));
     expectNear(Math.max(...column(chart)) / 1000, metric('greatest_lag'), 1);
   },
   'retry-storm'({ figure, metric, chart }) {
