@@ -188,6 +188,23 @@ test('after a failed check, the forward button returns to the first TODO', async
   await expect(page.locator('.cm-line', { hasText: 'TODO: operation_id_changed' })).toBeInViewport({ ratio: 0.99 });
 });
 
+test('in Python, a key that two refunds share is named at its call, and an error ends its run', async ({ page }) => {
+  test.slow();
+  await page.goto('./code.html?lang=en#idempotency-key');
+  const solution = solutionOf('idempotency-key', 'python');
+  await write(page, solution.replace('key=refund_id', 'key="r1"'));
+  await check(page, 'failed');
+  await expect.soft(page.locator('.run-cause')).toContainText('r2 shares r1’s idempotency key');
+  await expect.soft(page.locator('.seq-step[data-tone=bad]')).toHaveText([/payments\.refund\(r2, \d+, key: r1\)/]);
+  await expect.soft(page.locator('.cm-marked')).toContainText('key="r1"');
+
+  await write(page, 'def handler(msg, api):\n    api.db.get("r1")\n    msg.body["nope"]\n');
+  await check(page, 'could_not_check');
+  await expect(page.locator('.seq-step').last().locator('.thrown')).toHaveText(
+    `${words.handler.threw("KeyError: 'nope'")} ${words.line(3)}`,
+  );
+});
+
 test('pasted Python is checked as Python, counts as a pass, and leaves the JavaScript draft', async ({ page }) => {
   test.slow();
   // Not `opened`, which allows no request after the page has loaded.

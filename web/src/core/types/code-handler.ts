@@ -48,13 +48,15 @@ export type HandlerCounterexample = {
   unawaited_line?: number;
   /**
    * The mistake in an agent's tool, if the run shows it: `no_key`, `key_from_call_id`, `key_from_wording`,
-   * `key_changed`, `shared_key` or `arguments_changed`. In any exercise, `lost_variable` means that the code
-   * relies on a variable from an earlier delivery. An SQL handler's mistake is `client_not_released`,
-   * `client_in_transaction`, `client_used_after_release` or `rowcount_after_close`.
+   * `key_changed` or `arguments_changed`. In any exercise, `shared_key` means that two refunds have one idempotency
+   * key, and `lost_variable` that the code relies on a variable from an earlier delivery. An SQL handler's mistake is
+   * `client_not_released`, `client_in_transaction`, `client_used_after_release` or `rowcount_after_close`.
    */
   cause?: string;
-  /** The line of an SQL handler's mistake. */
+  /** The line of an SQL handler's mistake, or of the call with a shared key. */
   line?: number;
+  /** Present if the cause is `shared_key`. */
+  shared_key?: HandlerSharedKey;
 };
 
 /** What happens in a step. Strings can come from the learner's code: show them as text. */
@@ -238,6 +240,16 @@ export type HandlerScope = {
 /** A participant other than a worker. */
 export type HandlerService = 'broker' | 'db' | 'payments';
 
+/** A call that pays nothing, because another refund was paid with its idempotency key. */
+export type HandlerSharedKey = {
+  /** The index of the call's step. */
+  step: number;
+  /** The ID of the call's refund. */
+  refund: string;
+  /** The ID of the refund that was paid with the key. */
+  owner: string;
+};
+
 /** The faults that an exercise is about. */
 export type HandlerSituation = 'crash_or_duplicate' | 'duplicate_and_expiry' | 'second_worker' | 'payment_timeout';
 
@@ -265,7 +277,7 @@ export type HandlerStep = {
   repeated?: HandlerRepeat;
 };
 
-/** An exception that a handler throws on purpose. */
+/** An exception that ends a handler. */
 export type HandlerThrow = {
   /** The error's name and message. */
   message: string;

@@ -72,8 +72,9 @@ function describe({ event, money }: HandlerStep, undone: string | undefined, wor
 export const subjectOf = ({ subject }: HandlerMoney, { handler }: CodeWords): string =>
   subject.startsWith('balance:') ? handler.account(subject.slice('balance:'.length)) : subject;
 
-/** The steps that pay too much. Any other harm shows only when the run ends. */
-export function harmfulSteps({ steps, money: owed }: HandlerCounterexample): HandlerStep[] {
+/** The call with a shared key, or the steps that pay too much. Any other harm shows only when the run ends. */
+export function harmfulSteps({ steps, money: owed, shared_key }: HandlerCounterexample): HandlerStep[] {
+  if (shared_key) return steps.slice(shared_key.step, shared_key.step + 1);
   const isTooMuch = ({ subject, actual }: HandlerMoney): boolean => subject === owed?.subject && Number(actual) > owed.expected;
   const overpaying = steps.filter(({ money }) => money.some(isTooMuch));
   return overpaying.length > 0 ? overpaying : steps.slice(-1);
@@ -94,10 +95,10 @@ function row(step: HandlerStep, isHarmful: boolean, undone: string | undefined, 
     refused && html`<p class="fault">${handler.refused(refused)}</p>`,
     // Any other event with a fault is that fault, and says so itself.
     fault && fault !== 'timeout_done' && event.kind === 'call' && html`<p class="fault">${handler.fault(handler.faults[fault])}</p>`,
+    ...money.map((it) => html`<p class="money">${handler.total(subjectOf(it, words), it.actual)}</p>`),
     thrown &&
       html`<p class="thrown">${handler.threw(thrown.message)} ${thrown.line ? html`<small>${words.line(thrown.line)}</small>` : nothing}</p>`,
     repeated && html`<p class="repeated">${handler.repeated(repeated.steps, repeated.times)}</p>`,
-    ...money.map((it) => html`<p class="money">${handler.total(subjectOf(it, words), it.actual)}</p>`),
   ].filter(Boolean);
   const isLost = fault === 'timeout_not_done' || fault === 'late_payment' || event.kind === 'blocked';
   return {

@@ -83,10 +83,10 @@ function ofProblem(problem: HandlerProblem, words: CodeWords): Verdict {
 }
 
 /** The mistake that a run shows, with its line if that is known. Backticks mark code. */
-export function causeOf({ cause, line }: HandlerCounterexample, { handler }: CodeWords): string | undefined {
+export function causeOf({ cause, line, shared_key }: HandlerCounterexample, { handler }: CodeWords): string | undefined {
   const causes: Record<string, string> = handler.causes;
   const sentence = causes[cause ?? ''];
-  return sentence && handler.atLine(line, sentence);
+  return sentence && handler.atLine(line, filled(sentence, { refund: shared_key?.refund ?? '', owner: shared_key?.owner ?? '' }));
 }
 
 function ofHandler(report: HandlerReport, words: CodeWords): Verdict {

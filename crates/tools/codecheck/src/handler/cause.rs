@@ -1,12 +1,14 @@
-//! Names the mistake that a failing run of an agent's tool shows. It never affects the verdict.
+//! Names the mistake that a failing run of refunds shows. It never affects the verdict.
 
-use super::call::{Call, Operation, Text};
+use super::call::{Call, Operation, Text, abbreviate};
 use super::replay::{NodeId, ReplayTree};
-use super::state::{Delivery, State};
-use super::{HandlerEvent, HandlerStep, HandlerViolation, HandlerWorld};
+use super::state::{Action, Delivery, State};
+use super::{HandlerEvent, HandlerFault, HandlerSharedKey, HandlerStep, HandlerViolation, HandlerWorld};
 
 pub(super) enum Cause {
     Known(&'static str),
+    /// The call, and its line.
+    SharedKey(HandlerSharedKey, Option<u32>),
     /// Two deliveries sent different keys. A hash looks as random as a UUID, so one is replayed with the other's wording.
     KeyChanged {
         reworded: NodeId,
@@ -15,7 +17,41 @@ pub(super) enum Cause {
 }
 
 impl Cause {
-    pub(super) fn find(
+    /// The last call of a run that paid nothing because of another refund's key, if that can explain the violation.
+    pub(super) fn of_shared_key(
+        violation: HandlerViolation,
+        mut state: State,
+        actions: &[Action],
+        tree: &mut ReplayTree,
+    ) -> Option<Self> {
+        use HandlerViolation::{Lost, NoProgress, Unacknowledged, Unfinished};
+        if !matches!(violation, Lost | NoProgress | Unfinished | Unacknowledged) {
+            return None;
+        }
+        let mut found = Vec::new();
+        for (step, &action) in actions.iter().enumerate() {
+            if let Action::Complete { worker, call, fault: None | Some(HandlerFault::TimeoutDone) } = action {
+                let replay = tree.replay(state.delivery(worker).node);
+                let (line, call) = (replay.lines[call], &replay.calls[call]);
+                let owner = state.provider.paid.iter().find(|paid| {
+                    call.op == Operation::Refund
+                        && paid.key.as_ref() == Some(&call.value)
+                        && paid.refund_id != call.key
+                });
+                found.extend(owner.map(|owner| (step, line, call.key.clone(), abbreviate(&owner.refund_id))));
+            }
+            state.apply(action, tree);
+            state.finish_deliveries(tree);
+        }
+        // An agent's provider refuses the call, which can end a delivery even if the refund has been paid.
+        let is_harmed = |refund: &str| {
+            state.world == HandlerWorld::AgentTool || state.provider.payments(refund).next().is_none()
+        };
+        let (step, line, refund, owner) = found.into_iter().rfind(|(_, _, refund, _)| is_harmed(refund))?;
+        Some(Self::SharedKey(HandlerSharedKey { step, refund: abbreviate(&refund), owner }, line))
+    }
+
+    pub(super) fn of_agent_tool(
         violation: HandlerViolation,
         end: &State,
         steps: &[HandlerStep],
@@ -30,15 +66,6 @@ impl Cause {
         }
         let is_refund = |step: &&HandlerStep| matches!(&step.event, HandlerEvent::Call { name, .. } if name == "payments.refund");
         steps.iter().rfind(is_refund)?.refused?;
-        let has_others_key = |call: &Call| {
-            end.provider
-                .paid
-                .iter()
-                .any(|paid| paid.key.as_ref() == Some(&call.value) && paid.refund_id != call.key)
-        };
-        if deliveries.iter().flat_map(|delivery| refunds(tree, delivery.node)).any(has_others_key) {
-            return Some(Self::Known("shared_key"));
-        }
         (violation == HandlerViolation::Unacknowledged).then_some(Self::Known("arguments_changed"))
     }
 
@@ -67,6 +94,7 @@ impl Cause {
     pub(super) fn code(&self, tree: &ReplayTree) -> &'static str {
         match self {
             Self::Known(code) => code,
+            Self::SharedKey(..) => "shared_key",
             Self::KeyChanged { reworded, other_key }
                 if refunds(tree, *reworded).any(|call| call.value == *other_key) =>
             {

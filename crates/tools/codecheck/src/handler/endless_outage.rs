@@ -119,6 +119,7 @@ impl Run {
             unawaited_line: None,
             cause: None,
             line: None,
+            shared_key: None,
         }
     }
 }

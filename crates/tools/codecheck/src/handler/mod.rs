@@ -34,7 +34,8 @@ pub(crate) use exercises::{INBOX_SQL, all_exercises};
 pub use report::{
     HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerLeftTransaction, HandlerMoney,
     HandlerProblem, HandlerProgress, HandlerRepeat, HandlerReport, HandlerScope, HandlerService,
-    HandlerSituation, HandlerStep, HandlerThrow, HandlerVariant, HandlerVariantScope, HandlerViolation,
+    HandlerSharedKey, HandlerSituation, HandlerStep, HandlerThrow, HandlerVariant, HandlerVariantScope,
+    HandlerViolation,
 };
 pub use search::HandlerCheck;
 pub use world::HandlerWorld;

@@ -56,7 +56,7 @@ pub(super) struct Replay {
     /// The source line of each call.
     #[serde(deserialize_with = "shared")]
     pub(super) lines: Rc<[Option<u32>]>,
-    pub(super) thrown: Option<HandlerThrow>,
+    thrown: Option<HandlerThrow>,
     pub(super) problem: Option<HandlerProblem>,
     /// By now, a variable from an earlier delivery has changed the handler's calls.
     #[serde(default, rename = "sharesState")]
@@ -79,6 +79,14 @@ fn shared<'de, D: Deserializer<'de>, T: Deserialize<'de>>(deserializer: D) -> Re
 }
 
 impl Replay {
+    /// The exception that has ended the handler, whether it was thrown on purpose or by mistake.
+    pub(super) fn exception(&self) -> Option<HandlerThrow> {
+        self.thrown.clone().or_else(|| match self.problem.clone()? {
+            HandlerProblem::Exception { message, line } => Some(HandlerThrow { message, line }),
+            _ => None,
+        })
+    }
+
     /// What the handler had done when the runtime had made `count` of its guesses.
     fn after_guesses(self: &Rc<Self>, count: usize) -> Self {
         let common = Self { calls: self.calls.clone(), lines: self.lines.clone(), ..Self::default() };

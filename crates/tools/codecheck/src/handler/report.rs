@@ -164,16 +164,32 @@ pub struct HandlerCounterexample {
     #[cfg_attr(feature = "types", ts(optional))]
     pub unawaited_line: Option<u32>,
     /// The mistake in an agent's tool, if the run shows it: `no_key`, `key_from_call_id`, `key_from_wording`,
-    /// `key_changed`, `shared_key` or `arguments_changed`. In any exercise, `lost_variable` means that the code
-    /// relies on a variable from an earlier delivery. An SQL handler's mistake is `client_not_released`,
-    /// `client_in_transaction`, `client_used_after_release` or `rowcount_after_close`.
+    /// `key_changed` or `arguments_changed`. In any exercise, `shared_key` means that two refunds have one idempotency
+    /// key, and `lost_variable` that the code relies on a variable from an earlier delivery. An SQL handler's mistake is
+    /// `client_not_released`, `client_in_transaction`, `client_used_after_release` or `rowcount_after_close`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub cause: Option<&'static str>,
-    /// The line of an SQL handler's mistake.
+    /// The line of an SQL handler's mistake, or of the call with a shared key.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub line: Option<u32>,
+    /// Present if the cause is `shared_key`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub shared_key: Option<HandlerSharedKey>,
+}
+
+/// A call that pays nothing, because another refund was paid with its idempotency key.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct HandlerSharedKey {
+    /// The index of the call's step.
+    pub step: usize,
+    /// The ID of the call's refund.
+    pub refund: String,
+    /// The ID of the refund that was paid with the key.
+    pub owner: String,
 }
 
 /// An amount at the end of a run.
@@ -285,7 +301,7 @@ pub struct HandlerRepeat {
     pub times: usize,
 }
 
-/// An exception that a handler throws on purpose.
+/// An exception that ends a handler.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct HandlerThrow {

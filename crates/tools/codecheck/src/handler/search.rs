@@ -223,8 +223,13 @@ impl HandlerCheck {
         for (run, cause) in counterexamples.iter_mut().zip(&self.causes) {
             // The author of such code expects other calls than the run shows, so any other cause would mislead.
             let lost_variable = self.tree.shares_state().then_some("lost_variable");
-            run.cause =
-                run.cause.or(lost_variable).or_else(|| cause.as_ref().map(|cause| cause.code(&self.tree)));
+            run.cause = run.cause.or(lost_variable);
+            if let (None, Some(cause)) = (run.cause, cause) {
+                run.cause = Some(cause.code(&self.tree));
+                if let Cause::SharedKey(call, line) = cause {
+                    (run.shared_key, run.line) = (Some(call.clone()), *line);
+                }
+            }
         }
         self.report = Some(HandlerReport::Failed { counterexamples });
     }
@@ -307,8 +312,9 @@ impl HandlerCheck {
         let variant = end.state.scope.variant();
         let index = self.counterexamples.partition_point(|run| run.steps.len() <= steps.len());
         let start = State::new(self.world, self.scopes[self.phase]);
-        let deliveries = hints::deliveries(start, &actions, &mut self.tree);
-        let cause = Cause::find(violation, &end.state, &steps, &deliveries, &mut self.tree);
+        let deliveries = hints::deliveries(start.clone(), &actions, &mut self.tree);
+        let cause = Cause::of_shared_key(violation, start, &actions, &mut self.tree)
+            .or_else(|| Cause::of_agent_tool(violation, &end.state, &steps, &deliveries, &mut self.tree));
         let (sql_cause, line) = match (client_mistake, hints::closed_rowcount_line(&deliveries, &self.tree)) {
             (Some(ClientMistake { cause, line }), _) => (Some(cause), line),
             (None, Some(line)) => (Some("rowcount_after_close"), Some(line)),
@@ -324,6 +330,7 @@ impl HandlerCheck {
                 .filter(|_| !faults.contains(&HandlerFault::SlowCall)),
             cause: sql_cause,
             line,
+            shared_key: None,
             violation,
             faults,
             variant,

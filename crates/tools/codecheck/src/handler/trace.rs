@@ -120,7 +120,7 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> (HandlerSte
 }
 
 fn newly_thrown(before: &State, after: &State, tree: &ReplayTree) -> Option<HandlerThrow> {
-    let thrown = |state: &State, worker: usize| tree.replay(state.workers[worker]?.node).thrown.clone();
+    let thrown = |state: &State, worker: usize| tree.replay(state.workers[worker]?.node).exception();
     after.running().find_map(|(worker, _)| thrown(after, worker).filter(|_| thrown(before, worker).is_none()))
 }
 

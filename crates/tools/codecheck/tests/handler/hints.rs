@@ -2,8 +2,9 @@
 
 use super::node::Node;
 use super::{handler, keyed};
-use codecheck::handler::HandlerWorld::{Provider, Wallet};
+use codecheck::handler::HandlerWorld::{AgentTool, ExpiringKeys, Provider, Wallet};
 use codecheck::handler::{HandlerCounterexample, HandlerFault, HandlerReport, HandlerWorld, exercise};
+use serde_json::json;
 
 fn runs(node: &mut Node, world: HandlerWorld, statements: &str) -> Vec<HandlerCounterexample> {
     let report = node.check(world, &handler(statements));
@@ -50,5 +51,37 @@ fn a_missing_await_is_named_by_its_line() {
         (Provider, race.to_owned(), None),
     ] {
         assert_eq!(runs(&mut node, world, &statements)[0].unawaited_line, expected, "{statements}");
+    }
+}
+
+#[test]
+fn a_shared_key_is_named_with_its_call() {
+    let mut node = Node::start();
+    for world in [Provider, ExpiringKeys, AgentTool] {
+        for key in ["'r1'", "body.orderId"] {
+            let run = json!(runs(&mut node, world, &format!("\n{}", keyed(key)))[0]);
+            assert_eq!([&run["cause"], &run["line"]], [&json!("shared_key"), &json!(4)], "{run}");
+            let shared = &run["shared_key"];
+            assert_eq!([&shared["refund"], &shared["owner"]], ["r2", "r1"], "{run}");
+            let call = &run["steps"][usize::try_from(shared["step"].as_u64().unwrap()).unwrap()]["event"];
+            assert_eq!(call["name"], "payments.refund");
+            assert!(call["args"].as_str().unwrap().starts_with("r2, "), "{run}");
+        }
+    }
+}
+
+#[test]
+fn a_refund_that_is_lost_in_another_way_has_no_shared_key() {
+    let mut node = Node::start();
+    for statements in [
+        "await broker.ack(); await payments.refund(body, { key: id });".to_owned(),
+        "if (await db.insert('r1')) await payments.refund(body, { key: 'r1' }); await broker.ack();"
+            .to_owned(),
+        "await payments.refund(body); await broker.ack();".to_owned(),
+        keyed("uuid()"),
+    ] {
+        for run in runs(&mut node, Provider, &statements) {
+            assert_eq!((run.cause, json!(run).get("shared_key")), (None, None), "{statements}");
+        }
     }
 }

@@ -298,3 +298,23 @@ fn cleanup_code_does_not_replace_the_exception_of_a_host() {
         assert_eq!(python.run(Provider, statements)["problem"]["message"], "stopped by the host");
     }
 }
+
+#[test]
+fn the_run_to_an_error_ends_with_the_throw_in_both_languages() {
+    let (mut node, mut python) = (Node::start(), Python::start());
+    for (report, step, error) in [
+        (python.run(Provider, "\nmissing()"), 0, "NameError"),
+        (python.run(Provider, "api.db.get(id)\nbody['nope']"), 1, "KeyError"),
+        (python.run(Provider, "api.db.get(id)\napi.db.add(id, 'one')"), 1, "TypeError"),
+        (
+            json!(node.check(Provider, &super::handler("await db.get(id);\n\n\nmissing();"))),
+            1,
+            "ReferenceError",
+        ),
+    ] {
+        let (last, earlier) = report["steps"].as_array().unwrap().split_last().unwrap();
+        assert_eq!((earlier.len(), &last["thrown"]["line"]), (step, &json!(6)), "{report}");
+        assert!(last["thrown"]["message"].as_str().unwrap().starts_with(error), "{report}");
+        assert!(earlier.iter().all(|step| step["thrown"].is_null()), "{report}");
+    }
+}

@@ -164,8 +164,7 @@ impl HandlerText {
             self.message("money", &[("subject", &subject), ("expected", &it.expected), ("actual", &actual)])
         }));
         let mut paragraphs = vec![lines.join("\n"), self.run(&run.steps)];
-        paragraphs
-            .extend(run.cause.iter().map(|cause| self.at_line(run.line, self.describe("causes", cause))));
+        paragraphs.extend(self.cause(run));
         paragraphs.extend(run.outside_transaction.map(|_| self.message("outside_transaction", &[])));
         paragraphs.extend(run.unawaited_line.map(|line| self.message("unawaited", &[("line", &line)])));
         if run.keyed_by_broker_id {
@@ -176,6 +175,17 @@ impl HandlerText {
             paragraphs.push(format!("{}\n  - {}", self.message("others", &[]), titles.join("\n  - ")));
         }
         paragraphs
+    }
+
+    fn cause(&self, run: &HandlerCounterexample) -> Option<String> {
+        let text = match &run.shared_key {
+            Some(it) => self.message(
+                "causes.shared_key",
+                &[("refund", &printable(&it.refund)), ("owner", &printable(&it.owner))],
+            ),
+            None => self.describe("causes", &run.cause?),
+        };
+        Some(self.at_line(run.line, text))
     }
 
     fn run(&self, steps: &[HandlerStep]) -> String {
