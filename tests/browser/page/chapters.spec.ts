@@ -13,6 +13,7 @@ import course from '../../stored/course-position/4/walk-2.json' with { type: 'js
 import { referenceLink } from '../drill-reference.ts';
 import { dist } from '../elsewhere.ts';
 import { expect, test, whole } from '../lab.ts';
+import { failQuiz } from '../quiz-player.ts';
 import { windows } from '../stop-window.ts';
 import { open, restore } from '../stored-links.ts';
 
@@ -72,6 +73,14 @@ test('an ending names its open stops instead of saying that it is done, and each
   await expect(page.locator('.done.solved')).toHaveText('✓ Chapter 4 of 4 is done');
   await page.getByRole('link', { name: endings.rules.lease.text }).click();
   await expect(page.locator('.stop-bar h1')).toHaveText(navigation.stops.timers);
+});
+
+test('an ending says that a failed drill is not passed, and not that it was never played', async ({ page }) => {
+  await open(page, 'incident.html#missing-row-1');
+  await failQuiz(page);
+  await open(page, 'learn.html?lang=th#dlq-recap');
+  await expect(page.locator('.remaining .no-mark')).toHaveText(/^ยังไม่ผ่าน:/);
+  await expect(page.locator('.remaining a[href$="#missing-row"]')).toBeAttached();
 });
 
 test('the review alone does not finish the course', async ({ page }) => {

@@ -16,7 +16,7 @@ export const words: EndingsText = {
     schedulers: 'ต่อไป คุณต้องอยู่เวรรับมือเหตุระบบล่มเอง',
   },
   done: (chapter, chapters) => `จบ${chapter} จาก ${chapters} บท`,
-  open: 'ยังไม่ได้ทำ',
+  open: 'ยังไม่ผ่าน',
   stops: (count) => `${count} ตอน`,
   exercises: (count) => `${count} ข้อ`,
   soFar: (marks, total) => `ตอนนี้ได้ ${marks} จาก ${total} คะแนน`,
