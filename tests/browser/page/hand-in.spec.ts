@@ -31,6 +31,7 @@ test('Next student clears every key of both storages, except those that it delib
     storageKeys.exerciseDraft,
     storageKeys.assigned,
     storageKeys.excludedExercises,
+    storageKeys.student,
     ...everyKey('a'),
     'another-site',
   ];

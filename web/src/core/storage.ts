@@ -51,11 +51,16 @@ export const storageKeys = {
   review: 'dlq-lab-review-v1',
   /** A copy of a SCORM learner's codes, in case the LMS loses a save. */
   scormBackup: (learner: string, set: string) => `dlq-lab-scorm-backup-v1:${set}:${encodeURIComponent(learner)}`,
+  /** How often *Next student* was selected. In `sessionStorage`: that number when the tab's own entries were written. */
+  student: 'dlq-lab-student-v1',
   /** The first answer to each case of the lifecycle lab. */
   tourAnswers: 'dlq-lab-tour',
   /** Whether the lifecycle lab's cases were finished or left. In `sessionStorage`: the open case. */
   tourPosition: 'dlq-lab-story',
 } as const;
+
+/** A page that has an earlier learner's work must not store it. */
+export const storageGuard = { allowsWrites: (): boolean => true };
 
 function area(name: 'localStorage' | 'sessionStorage') {
   function attempt<Result>(use: (storage: Storage) => Result, failed: Result): Result {
@@ -69,6 +74,7 @@ function area(name: 'localStorage' | 'sessionStorage') {
     read: (key: string): string | null => attempt((storage) => storage.getItem(key), null),
     /** Whether the value was stored. A function gets the stored value, and is not called if that cannot be read. */
     write: (key: string, value: string | ((stored: string) => string)): boolean =>
+      storageGuard.allowsWrites() &&
       attempt((storage) => {
         storage.setItem(key, typeof value === 'string' ? value : value(storage.getItem(key) ?? ''));
         return true;

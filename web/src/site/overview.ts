@@ -1,6 +1,7 @@
 // Runs an overview page (Learn, Practice, Tools or Teach): holds its state, loads its verifiers and renders it.
 import { html, nothing, render } from 'lit';
 import { track } from '../core/pending-work.ts';
+import { neverRestart, restartForNextStudent } from '../ui/next-student.ts';
 import { readCompletion, verifyCodes } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf } from './course.ts';
@@ -42,6 +43,8 @@ class OverviewPage implements TeachActions {
     this.#main = main;
     this.#page = page;
     this.#site = site;
+    if (page === 'teach') neverRestart();
+    else if (page !== 'tools') restartForNextStudent();
     main.replaceChildren();
     this.#learn.enter(this.#site, location.hash.slice(1));
     this.show(site);

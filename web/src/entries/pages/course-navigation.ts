@@ -15,6 +15,7 @@ import type { Position } from '../../site/stop-bar.ts';
 import { stopWindow } from '../../site/stop-window.ts';
 import { navigationTexts } from '../../site/text/navigation.ts';
 import { recordDecision, recordPosition, recordVisit } from '../../site/visits.ts';
+import { restartForNextStudent } from '../../ui/next-student.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 
 export class CourseNavigation {
@@ -27,6 +28,7 @@ export class CourseNavigation {
   #isBrowsing: boolean | undefined;
 
   constructor(lab: DlqLab | null, openingLink: string, redraw: () => void) {
+    restartForNextStudent();
     this.#lab = lab;
     this.#openingLink = openingLink;
     onForward('next-page', () => this.#stop && !this.#stop.decisions && recordVisit(this.#stop.id));

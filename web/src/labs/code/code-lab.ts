@@ -6,6 +6,7 @@ import { type CodeLanguage, codeLanguages } from '../../core/code-language.ts';
 import type { CodeReport } from '../../core/types/code.ts';
 import { Passes } from '../../ui/exercise/code-passes.ts';
 import { tell } from '../../ui/lab.ts';
+import { restartForNextStudent } from '../../ui/next-student.ts';
 import { withCast } from '../../ui/picture/cast.ts';
 import { icons, type LabAction } from '../../ui/shell/control-bar.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
@@ -118,6 +119,7 @@ export class CodeLabElement extends ToolShell {
   }
 
   protected async connect(): Promise<void> {
+    if (this.learner === undefined) restartForNextStudent();
     this.#client = new CodeClient();
     this.#loader = new PythonLoader(this.#client, () => this.requestUpdate());
     this.#workspace.connect(this.renderRoot as ShadowRoot);

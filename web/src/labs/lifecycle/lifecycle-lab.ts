@@ -7,6 +7,7 @@ import type { Gate, LabScreen, StateName } from '../../core/view.ts';
 import { COLUMN_SIZES, column } from '../../ui/diagram/column.ts';
 import { type Geometry, narrow, wide } from '../../ui/diagram/geometry.ts';
 import { FocusReturn } from '../../ui/focus-return.ts';
+import { restartForNextStudent } from '../../ui/next-student.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { LabShell } from '../../ui/shell/lab-shell.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
@@ -183,6 +184,7 @@ export class LifecycleLabElement extends LabShell {
     const engine = await this.load();
     // The first update applies `subject` and `predicting`.
     await this.updateComplete;
+    if (this.#isFree) restartForNextStudent();
     const resumed = this.story && this.subject !== 'agent' && !this.kept && !isOver() ? (savedAnchor() ?? RESUME) : '';
     const link = this.start.link || resumed;
     if (optionsIn(link)?.isFreePlay || isTourLink(link) || asksTimeout(link)) await this.bootRest();

@@ -3,6 +3,7 @@ import { html, LitElement, type PropertyValues, type TemplateResult } from 'lit'
 import { property, state } from 'lit/decorators.js';
 import { answerCode } from '../../labs/lifecycle/code.ts';
 import { type Copied, copy, toldCopied } from '../../ui/clipboard.ts';
+import { restartForNextStudent } from '../../ui/next-student.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { Poll, PollChoice } from './class-client.ts';
 import { firstAnswer, recordAnswer } from './first-answer.ts';
@@ -26,6 +27,7 @@ export abstract class StudentPage extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
+    if (!this.isPreview) restartForNextStudent();
     if (changed.has('poll')) this.answer = this.isPreview ? undefined : firstAnswer(this.poll.view);
   }
 

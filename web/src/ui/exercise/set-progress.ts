@@ -1,6 +1,7 @@
 // An exercise set's progress as its host page sees it: stores the codes, and emits the `level-passed` and `progress` events.
 import type { ReactiveController, ReactiveElement } from 'lit';
 import type { Verifier } from '../../core/verifier.ts';
+import { restartForNextStudent } from '../next-student.ts';
 import { Progress } from '../progress.ts';
 
 interface SetElement extends ReactiveElement {
@@ -30,6 +31,7 @@ export class SetProgress implements ReactiveController {
   }
 
   hostConnected(): void {
+    if (this.#host.learner === undefined) restartForNextStudent();
     addEventListener('storage', this.#sync);
   }
 

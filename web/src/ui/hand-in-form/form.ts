@@ -7,9 +7,9 @@ import { localStore, storageKeys } from '../../core/storage.ts';
 import { copy } from '../clipboard.ts';
 import { Passes, passTokens } from '../exercise/code-passes.ts';
 import { keepTexts, keptTexts } from '../kept-texts.ts';
+import { isLearnersKey, startNextStudent } from '../next-student.ts';
 import { storedCodes } from '../progress.ts';
 import type { Language } from '../text/language.ts';
-import { clearLearner, isLearnersKey } from './next-student.ts';
 import { type HandInText, handInTexts } from './words.en.ts';
 
 type Student = Record<'name' | 'id', string>;
@@ -112,17 +112,12 @@ export class HandInForm {
   }
 
   #clear({ screen }: HandInFormView, words: HandInText): TemplateResult {
-    const clear = () => {
-      clearLearner();
-      // The page's labs still hold the work in memory.
-      location.reload();
-    };
     return html`<div class="hand-in-question" role="group" aria-labelledby="hand-in-question">
       <p><b id="hand-in-question" tabindex="-1">${words.clearTitle}</b></p>
       <p>${words.clearLead}</p>
       <div class="buttons">
         ${screen ? html`<button @click=${screen.copyLink}>${words.copyLink}</button>` : nothing}
-        <button @click=${clear}>${words.clear}</button>
+        <button @click=${startNextStudent}>${words.clear}</button>
         <button @click=${() => this.#show(undefined, '[data-action=next-student]')}>${words.cancel}</button>
       </div>
     </div>`;
