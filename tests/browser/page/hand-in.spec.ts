@@ -7,6 +7,7 @@ import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts
 import { words } from '../../../web/src/ui/hand-in-form/words.en.ts';
 import { words as levels } from '../../../web/src/ui/text/levels.en.ts';
 import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
+import ownExercise from '../../stored/links/exercise/1/week-3.json' with { type: 'json' };
 import { faults } from '../axe.ts';
 import { forward, openHandIn } from '../exercise.ts';
 
@@ -98,4 +99,19 @@ test('an embedded editor opens the task that `level` names, and offers no Python
   await page.goto('./embed.html?lab=code&level=inbox&lang=en');
   await expect(page.locator('select.picker')).toHaveValue('inbox');
   await expect(page.getByRole('radio', { name: 'Python' })).toHaveCount(0);
+});
+
+test('a teacher’s own exercise is the headline of the hand-in, and counts once', async ({ page }) => {
+  const { code } = ownExercise;
+  const key = storageKeys.customExercise(code.split('.')[1] ?? '');
+  const showWith = async (entries: object) => {
+    await page.evaluate((all) => void Object.assign(localStorage, all), entries);
+    await page.reload();
+  };
+  await page.goto('./practice.html?lang=en#codes');
+  await showWith({ [key]: code });
+  await expect(page.locator('.total')).toHaveText('✓ You solved 1 exercise that your teacher wrote.');
+  // An import keeps a second code beside the first.
+  await showWith({ [key]: `${code.replace('~k', '~k~k')}\n${code}`, 'dlq-lab-levels': LAST_TICK });
+  await expect(page.locator('.total b')).toHaveText(['✓ You solved 1 exercise that your teacher wrote.', marks.total(1, 7)]);
 });

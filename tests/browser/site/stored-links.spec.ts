@@ -135,6 +135,20 @@ test('the progress link and the progress file are imported', { tag: '@gate' }, a
   await expect(page.locator('#codes').getByRole('status')).toHaveText(transfer.result(0, linesOf(progressFile).length, 0));
 });
 
+test('version 2 of the progress link and of the progress file tick two chapters', async ({ page }) => {
+  const { progress } = readJsonSample<{ progress: string }>('links/progress/2/link.json');
+  const file = { name: 'progress.txt', mimeType: 'text/plain', buffer: Buffer.from(readSample('progress-file/2/dlq-lab-progress.txt')) };
+  for (const source of ['link', 'file']) {
+    await open(page, source === 'link' ? progress : 'practice.html#codes');
+    await (source === 'link' ? button(page, transfer.add).click() : page.getByLabel(transfer.file).setInputFiles(file));
+    await expect(page.locator('#codes [role=status]')).toHaveText(`${transfer.result(6, 0, 0)} ${transfer.ticked(7)}`);
+    await open(page, 'learn.html');
+    await expect(page.locator(':is(#dlq, #idempotency) .tile.done')).toHaveCount(12);
+    await expect(page.locator('.score')).toContainText('4 of 7');
+    await page.evaluate(() => localStorage.clear());
+  }
+});
+
 test('version 1 class links open the count and its question', async ({ page }) => {
   const read = async () => new URL(await page.getByRole('textbox', { name: classTexts.en.link }).inputValue()).hash;
   for (const [address, question] of readRows('polls/1/count-links.tsv')) await expectRestored(page, address, read, `#${question}`);

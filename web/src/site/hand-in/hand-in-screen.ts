@@ -25,15 +25,15 @@ export class HandInScreen {
   render(site: SiteContext, completion: Completion | undefined, error: unknown): Screen {
     const { language } = site;
     const words = marksTexts[language];
-    const entries = () => collectWork(completion);
+    const work = () => collectWork(completion);
     const shown = completion && marks(site, completion);
-    const screen = { label: words.copy, note: words.paste, copyLink: () => this.transfer.copyLink(site, entries()) };
+    const screen = { label: words.copy, note: words.paste, copyLink: () => this.transfer.copyLink(site, work()) };
     const content = splitScreen({
       heading: html`<h1 tabindex="-1">${words.title}</h1><p class="total">${shown?.total}</p>`,
       stage: html`${error}${this.transfer.offer(site)}${shown?.lists}`,
-      actions: this.#form.render({ language, entries, screen }),
+      actions: this.#form.render({ language, entries: () => work().entries, screen }),
       later: html`<small>${words.stored}</small>
-        ${this.transfer.render(site, entries)}
+        ${this.transfer.render(site, work)}
         <button class="text-link" data-action="next-student" @click=${this.#form.askToClear}>${words.nextStudent}</button>`,
     });
     return { layout: 'overview split hand-in-screen', content: html`<div id="codes">${content}</div>` };

@@ -1,5 +1,6 @@
 // The marks that the gradebook will credit, with the missing ones first.
 import { html, nothing, type TemplateResult } from 'lit';
+import { exerciseOf } from '../../core/links.ts';
 import { assigned, courseExercises } from '../assigned.ts';
 import { type Exercise, exercisesOf } from '../completion.ts';
 import type { SiteContext } from '../context.ts';
@@ -45,7 +46,6 @@ function otherWork(site: SiteContext, exercises: Exercise[]): TemplateResult | t
   const titles = [
     ...exercises.filter(isCredited).map(({ title }) => title),
     ...coding.flatMap(({ title, pass }) => (pass ? `${title} (${codePasses[pass]})` : [])),
-    ...storedCustomCodes().map(() => words.teachersOwn),
   ];
   if (titles.length === 0) return nothing;
   return html`<details class="other-solved">
@@ -53,6 +53,16 @@ function otherWork(site: SiteContext, exercises: Exercise[]): TemplateResult | t
     <small>${words.othersNote}</small>
     <ul>${titles.map((title) => html`<li>${title}</li>`)}</ul>
   </details>`;
+}
+
+/** Someone who has solved only a teacher's own exercises may not be taking the course, so its score of 0 is left out. */
+function headline(site: SiteContext, completion: Completion): unknown {
+  const words = marksTexts[site.language];
+  const score = courseScore(site, completion, words.total);
+  const own = new Set(storedCustomCodes().map(exerciseOf)).size;
+  if (own === 0) return score;
+  const [earned] = marksOf(courseExercises, completion);
+  return html`<b class="solved">✓ ${words.teachersOwn(own)}</b>${earned > 0 ? score : nothing}`;
 }
 
 export function marks(site: SiteContext, completion: Completion): Record<'total' | 'lists', unknown> {
@@ -64,7 +74,7 @@ export function marks(site: SiteContext, completion: Completion): Record<'total'
   const others = all.filter((it) => ![...course, ...bonus].includes(it));
   const bonusTitle = overviewTexts[language].bonusMarks(...marksOf(assigned.bonus, completion));
   return {
-    total: courseScore(site, completion, words.total),
+    total: headline(site, completion),
     lists: [card(site, words.course, course), card(site, bonusTitle, bonus), otherWork(site, others)],
   };
 }

@@ -1,4 +1,5 @@
 // The text of the hand-in screen, in English.
+import { counted } from '../../ui/text/counted.ts';
 import { translated } from '../../ui/text/language.ts';
 
 export const words = {
@@ -11,11 +12,10 @@ export const words = {
   start: 'Start',
   others: (count: number) => `Other solved exercises, also handed in (${count})`,
   othersNote: 'An exercise counts only if your teacher assigns it. Coding passes are listed, but earn no mark.',
-  teachersOwn: 'An exercise that your teacher wrote',
+  teachersOwn: (count: number) => `You solved ${counted(count, 'exercise')} that your teacher wrote.`,
   copy: 'Copy my hand-in',
   paste: 'Then paste it into your teacher’s form or chat.',
-  stored:
-    'Your work is stored only in this browser, which may clear it. A progress link saves your marks, but not the ticks of ungraded stops.',
+  stored: 'Your work is stored only in this browser, which may clear it. A progress link saves your marks and your ticks.',
   nextStudent: 'Shared computer? Next student',
 };
 

@@ -1,14 +1,14 @@
-// The hand-in's fold that exports a learner's codes, and imports them from a link, pasted text or a file.
+// The hand-in's fold that exports a learner's codes and ticks, and imports them from a link, pasted text or a file.
 import { html, nothing, type TemplateResult } from 'lit';
 import { track } from '../../core/pending-work.ts';
 import { readSource } from '../../core/source-file.ts';
 import { copy } from '../../ui/clipboard.ts';
 import { download } from '../../ui/download.ts';
-import { findEntries } from '../../ui/hand-in-form/client.ts';
 import type { SiteContext } from '../context.ts';
-import { progressFile, progressFragment, progressVersion } from './format.ts';
+import { isEmpty, progressFile, progressFragment, progressVersion, type Work } from './format.ts';
+import { mergeTicks } from './ticks.ts';
 import { type TransferText, transferTexts } from './words.en.ts';
-import { type ImportResult, mergeWork } from './work.ts';
+import { findWork, type ImportResult, mergeEntries } from './work.ts';
 
 export interface TransferHost {
   redraw(): void;
@@ -19,12 +19,28 @@ export interface TransferHost {
 /** A function, so that the message follows a change of language. */
 type Message = (words: TransferText) => string;
 
-const describe =
-  ({ added, known, rejected, pending, unsaved }: ImportResult): Message =>
-  (words) =>
-    [unsaved && words.unsaved(unsaved), words.result(added, known, rejected), pending && words.pending(pending), rejected && words.rejected]
+const describe = ({ added, known, rejected, pending, unsaved }: ImportResult, words: TransferText): string =>
+  [unsaved && words.unsaved(unsaved), words.result(added, known, rejected), pending && words.pending(pending), rejected && words.rejected]
+    .filter(Boolean)
+    .join(' ');
+
+const contents = ({ entries, ticks }: Work, words: TransferText): string => words.contents(entries.length, ticks.length);
+
+/** Adds the work in a text to this browser's. It rejects if the core does not load. */
+async function importText(text: string): Promise<{ message: Message; isStored: boolean }> {
+  const work = await findWork(text);
+  if (isEmpty(work)) return { message: (words) => words.noCodes, isStored: true };
+  const result = await mergeEntries(work.entries);
+  const areTicksStored = mergeTicks(work.ticks);
+  const message: Message = (words) =>
+    [
+      work.entries.length && describe(result, words),
+      work.ticks.length && (areTicksStored ? words.ticked(work.ticks.length) : words.ticksUnsaved),
+    ]
       .filter(Boolean)
-      .join(' ');
+      .join('\n');
+  return { message, isStored: areTicksStored && result.unsaved === 0 };
+}
 
 const find = <Found extends HTMLElement>(selector: string) => document.querySelector<Found>(`#codes ${selector}`);
 
@@ -34,8 +50,8 @@ export class TransferPanel {
   readonly #host: TransferHost;
   #message: Message | undefined;
   #link: string | undefined;
-  /** The entries of an opened progress link, until the learner accepts or declines them. */
-  #offered: string[] | undefined;
+  /** The work in an opened progress link, until the learner accepts or declines it. */
+  #offered: Work | undefined;
   #isImporting = false;
 
   constructor(host: TransferHost) {
@@ -51,11 +67,11 @@ export class TransferPanel {
   readonly #readAddress = async (): Promise<void> => {
     const fragment = location.hash.slice(1);
     const version = progressVersion(fragment);
-    const entries = version === 'current' ? await findEntries(fragment).catch(() => undefined) : [];
+    const work = version === 'known' ? await findWork(fragment).catch(() => undefined) : undefined;
     if (fragment !== location.hash.slice(1)) return;
-    this.#offered = entries?.length ? entries : undefined;
+    this.#offered = work && !isEmpty(work) ? work : undefined;
     if (!version || this.#offered) this.#say(undefined);
-    else this.#say((words) => (version === 'newer' ? words.newerLink : entries ? words.noCodes : words.failed));
+    else this.#say((words) => (version === 'newer' ? words.newerLink : work ? words.noCodes : words.failed));
     find('.offer b')?.focus();
   };
 
@@ -66,12 +82,12 @@ export class TransferPanel {
     if (message) find('[role=status]')?.scrollIntoView({ block: 'nearest' });
   }
 
-  async copyLink(site: SiteContext, entries: string[]): Promise<void> {
-    if (entries.length === 0) return this.#say((words) => words.empty);
-    const link = `${new URL(site.href('practice'), location.href)}#${progressFragment(entries)}`;
+  async copyLink(site: SiteContext, work: Work): Promise<void> {
+    if (isEmpty(work)) return this.#say((words) => words.empty);
+    const link = `${new URL(site.href('practice'), location.href)}#${progressFragment(work)}`;
     const isCopied = (await copy(link)) === 'copied';
     const isLocal = location.protocol === 'file:';
-    this.#message = (words) => `${isCopied ? words.copiedLink(entries.length) : words.notCopied} ${isLocal ? words.localLink : ''}`;
+    this.#message = (words) => `${isCopied ? words.copiedLink(contents(work, words)) : words.notCopied} ${isLocal ? words.localLink : ''}`;
     this.#link = link;
     this.#host.redraw();
     const field = find<HTMLTextAreaElement>('textarea.link');
@@ -81,9 +97,9 @@ export class TransferPanel {
     field?.select();
   }
 
-  #download(entries: string[]): void {
-    if (entries.length > 0) download('dlq-lab-progress.txt', 'text/plain', progressFile(entries));
-    this.#say((words) => (entries.length > 0 ? words.downloaded(entries.length) : words.empty));
+  #download(work: Work): void {
+    if (!isEmpty(work)) download('dlq-lab-progress.txt', 'text/plain', progressFile(work));
+    this.#say((words) => (isEmpty(work) ? words.empty : words.downloaded(contents(work, words))));
   }
 
   /** Resolves to whether the learner no longer needs the text. */
@@ -91,25 +107,22 @@ export class TransferPanel {
     if (this.#isImporting) return false;
     this.#isImporting = true;
     this.#say((words) => words.verifying);
-    const result = await findEntries(text)
-      .then(mergeWork)
-      .catch(() => undefined);
+    const result = await importText(text).catch(() => undefined);
     this.#isImporting = false;
-    const hasCodes = result && Object.values(result).some(Boolean);
-    this.#say(hasCodes ? describe(result) : (words) => (result ? words.noCodes : words.failed));
+    this.#say(result?.message ?? ((words) => words.failed));
     this.#host.refresh();
-    return result?.unsaved === 0;
+    return result?.isStored ?? false;
   }
 
-  async #answerOffer(entries: string[] | undefined): Promise<void> {
+  async #answerOffer(work: Work | undefined): Promise<void> {
     this.#offered = undefined;
     removeCodesFromAddress();
     find('h1')?.focus();
-    if (!entries) return this.#say((words) => words.declined);
-    if (await this.#import(entries.join('\n'))) return;
+    if (!work) return this.#say((words) => words.declined);
+    if (await this.#import(progressFile(work))) return;
     // The address no longer has the codes, so they are left where the learner can copy them or try again.
     const field = find<HTMLTextAreaElement>('.transfer textarea');
-    if (field) field.value = entries.join('\n');
+    if (field) field.value = progressFile(work);
     find('.transfer')?.setAttribute('open', '');
   }
 
@@ -124,28 +137,28 @@ export class TransferPanel {
     else this.#say((words) => words.unreadable);
   };
 
-  /** Asks before it adds the codes of an opened progress link. */
+  /** Asks before it adds the work in an opened progress link. */
   offer({ language }: SiteContext): TemplateResult | typeof nothing {
-    const [entries, words] = [this.#offered, transferTexts[language]];
-    if (!entries) return nothing;
+    const [work, words] = [this.#offered, transferTexts[language]];
+    if (!work) return nothing;
     return html`<div class="offer" role="group" aria-labelledby="offer">
-      <b id="offer" tabindex="-1">${words.offer(entries.length)}</b>
+      <b id="offer" tabindex="-1">${words.offer(contents(work, words))}</b>
       <p class="note">${words.offerNote}</p>
       <div class="buttons">
-        <button class="primary" @click=${() => this.#answerOffer(entries)}>${words.add}</button>
+        <button class="primary" @click=${() => this.#answerOffer(work)}>${words.add}</button>
         <button @click=${() => this.#answerOffer(undefined)}>${words.decline}</button>
       </div>
     </div>`;
   }
 
-  render(site: SiteContext, entries: () => string[]): TemplateResult {
+  render(site: SiteContext, work: () => Work): TemplateResult {
     const words = transferTexts[site.language];
     const importPasted = () => this.#import(find<HTMLTextAreaElement>('.transfer textarea')?.value ?? '');
     return html`<details class="transfer">
         <summary class="text-link">${words.move}</summary>
         <div class="buttons">
-          <button @click=${() => this.copyLink(site, entries())}>${words.copyLink}</button>
-          <button @click=${() => this.#download(entries())}>${words.download}</button>
+          <button @click=${() => this.copyLink(site, work())}>${words.copyLink}</button>
+          <button @click=${() => this.#download(work())}>${words.download}</button>
         </div>
         <p><b>${words.import}</b><br /><small>${words.importLead}</small></p>
         <label class="field">${words.paste}<textarea rows="2" spellcheck="false" autocomplete="off" autocapitalize="off"></textarea></label>

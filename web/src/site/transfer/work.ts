@@ -2,12 +2,15 @@
 import { outline } from '../../../build/outline.ts';
 import { exerciseOf } from '../../core/links.ts';
 import { Passes, passTokens, readPassToken } from '../../ui/exercise/code-passes.ts';
+import { findEntries } from '../../ui/hand-in-form/client.ts';
 import { Progress, storedCodes } from '../../ui/progress.ts';
 import { exerciseSets, storageKeyOf } from '../registry.ts';
 import type { Completion } from '../status.ts';
 import type { LabName } from '../structure.ts';
 import { verifierOf } from '../verifiers.ts';
 import { isCustomCode, keepCustomCode, storedCustomCodes } from './custom-codes.ts';
+import { findTicks, type Work } from './format.ts';
+import { collectTicks, isTick } from './ticks.ts';
 
 /** How many entries had each outcome. `pending` is stored, but belongs to an author's exercise and is not verified yet. */
 export type ImportResult = Record<'added' | 'known' | 'rejected' | 'pending' | 'unsaved', number>;
@@ -18,14 +21,20 @@ type Outcome = keyof ImportResult;
 const hasExercise = (lab: LabName, name: string): boolean => outline.en[lab]?.exercises.some((it) => it.name === name) ?? false;
 
 /** Leaves out the codes that are known not to verify. If verification is unavailable, the learner still gets what is stored. */
-export function collectWork(completion: Completion | undefined): string[] {
+export function collectWork(completion: Completion | undefined): Work {
   const codes = exerciseSets.flatMap((set) =>
     storedCodes(storageKeyOf(set))
       .split('\n')
       .filter((code) => code && (completion?.get(set)?.includes(exerciseOf(code)) ?? true)),
   );
-  return [...new Set([...codes, ...storedCustomCodes(), ...passTokens(new Passes())])];
+  return { entries: [...new Set([...codes, ...storedCustomCodes(), ...passTokens(new Passes())])], ticks: collectTicks(completion) };
 }
+
+/** Rejects if the core does not load. */
+export const findWork = async (text: string): Promise<Work> => ({
+  entries: await findEntries(text),
+  ticks: findTicks(text).filter(isTick),
+});
 
 async function mergeSet(set: LabName, codes: string[]): Promise<Outcome[]> {
   const verifier = verifierOf(set);
@@ -59,7 +68,7 @@ function mergePasses(entries: string[]): Outcome[] {
 }
 
 /** Adds what verifies, and never replaces a valid code or a better pass. It rejects if a verifier does not load. */
-export async function mergeWork(entries: string[]): Promise<ImportResult> {
+export async function mergeEntries(entries: string[]): Promise<ImportResult> {
   const codes = entries.filter((entry) => entry.startsWith('dlq1.'));
   const custom = codes.filter(isCustomCode);
   const bySet = exerciseSets

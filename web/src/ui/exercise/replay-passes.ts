@@ -3,9 +3,16 @@
 import { fieldOf } from '../../core/links.ts';
 import { storageKeys } from '../../core/storage.ts';
 import type { Screen } from '../../core/types/incident.ts';
-import { keepTexts, keptTexts } from '../kept-texts.ts';
+import { hasFailedWrite, keepTexts, keptTexts } from '../kept-texts.ts';
 
 export const wasPassedOnReplay = (name: string): boolean => keptTexts(storageKeys.replayPasses(undefined)).has(`passed.${name}`);
+
+/** For a pass from another device. Returns whether it was stored. */
+export function recordReplayPass(name: string): boolean {
+  const key = storageKeys.replayPasses(undefined);
+  keepTexts(key, { [`passed.${name}`]: ['true'] });
+  return !hasFailedWrite(key);
+}
 
 /** Whether the learner took every step that a run was opened with. */
 export function isOwnRun({ drill, link, is_practice }: Screen, learner: string | undefined): boolean {

@@ -41,8 +41,13 @@ export const saveAnchor = (anchor: string): void => void sessionStore.write(PLAC
 
 const stored = (): URLSearchParams => new URLSearchParams(localStore.read(ANSWERS) ?? '');
 
+/** Cases 2 to 6. */
+const MAIN_CASES = ['known_effect', 'no_effect', 'age', 'body', 'final'];
+
+export const areComplete = (answers: { has(name: string): boolean }): boolean => MAIN_CASES.every((name) => answers.has(name));
+
 /** Whether cases 2 to 6 have been answered. */
-export const isComplete = (): boolean => ['known_effect', 'no_effect', 'age', 'body', 'final'].every((name) => stored().has(name));
+export const isComplete = (): boolean => areComplete(stored());
 
 export const savedAnswers = (): Map<string, Choice> =>
   new Map([...stored()].filter((entry): entry is [string, Choice] => entry[1] === 'hold' || entry[1] === 'redrive'));
@@ -57,5 +62,16 @@ function save(answers: Map<string, Choice>, complete: string, firstFix: string |
 export const saveAnswers = (answers: Map<string, Choice>, complete: boolean): void => save(answers, String(complete), savedFirstFix());
 
 export const saveFirstFix = (option: string): void => save(savedAnswers(), stored().get('complete') ?? 'false', savedFirstFix() ?? option);
+
+/** The fields of the six cases, which a progress link carries. */
+const isMoved = ([field]: [string, string]): boolean => ['dead_letter', 'first_fix', ...MAIN_CASES].includes(field);
+
+export const answersToMove = (): [field: string, value: string][] => [...stored()].filter(isMoved);
+
+/** Adds another device's fields, and replaces no first answer. Returns whether they were stored. */
+export function mergeAnswers(moved: Map<string, string>): boolean {
+  const fields = new Map([['complete', 'false'], ...[...moved].filter(isMoved), ...stored(), ['version', '2']]);
+  return localStore.write(ANSWERS, String(new URLSearchParams([...fields])));
+}
 
 export const clearAnswers = (): void => save(new Map(), 'false', undefined);
