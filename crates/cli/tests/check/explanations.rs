@@ -20,6 +20,17 @@ fn a_database_call_beside_an_open_transaction_is_named() {
 }
 
 #[test]
+fn a_shared_key_is_named_with_its_line_and_both_refunds() {
+    let project = Project::new();
+    project.write(
+        "a.py",
+        "def handler(msg, api):\n api.payments.refund(msg.body, key='r1')\n api.broker.ack()\n",
+    );
+    let run = project.check(&["a.py", "--task=idempotency-key"]);
+    run.assert_prints(1, &["Line 2: r2 shares r1’s idempotency key"]);
+}
+
+#[test]
 fn advice_about_a_misnamed_option_is_translated() {
     let file = path("idempotency-key.option-name.js");
     let run = Project::new().check(&[&file, "--task=idempotency-key", "--lang=th"]);
