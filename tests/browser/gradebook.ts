@@ -68,9 +68,12 @@ export async function gradeClass(page: Page, drillCode: string): Promise<void> {
     await expect(total('Anan')).toHaveText('1?');
     await card.getByText(words.own.title(1)).click();
     await card.getByRole('checkbox', { name: 'The welcome email' }).uncheck();
-    await expect(total('Anan')).toHaveText('0');
-    await expect(list(words.lists.problems)).toContainText(words.needsExercise);
-    await expect(card.getByRole('alert')).toHaveText(words.unverified(1));
+    await expect(total('Anan')).toHaveText('0?');
+    await expect(card.getByRole('alert')).toHaveCount(0);
+    // As with an unassigned exercise of the course, its code is other solved work, and is not among the uncounted codes.
+    expect(await saved(words.downloadGrades)).toContain('\r\n"","Anan","","0","0","",');
+    await expect(card.getByRole('row', { name: 'Anan' })).toContainText(words.otherWork(1));
+    expect(await saved(words.downloadDetails)).toContain('"The welcome email","right"');
   });
 
   await test.step('a chat file is read in its own encoding', async () => {

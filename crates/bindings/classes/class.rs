@@ -36,11 +36,12 @@ impl ClassPoll {
         to_js(&self.0.view())
     }
 
-    /// Counts the answers in a pasted chat, given as UTF-8.
+    /// Counts the answers in a pasted chat, given as UTF-8. `counted` has, one per line, the similar senders who are other students.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate the result.
-    pub fn result(&self, pasted: &[u8]) -> Result<JsValue, Error> {
-        to_js(&self.0.result(&String::from_utf8_lossy(pasted)))
+    pub fn result(&self, pasted: &[u8], counted: &str) -> Result<JsValue, Error> {
+        let counted: Vec<String> = counted.lines().map(str::to_owned).collect();
+        to_js(&self.0.result(&String::from_utf8_lossy(pasted), &counted))
     }
 }

@@ -135,3 +135,22 @@ test('real answers replace the sample chat, also after a part of it was deleted'
   await expect(page.getByRole('status').getByText(words.counted(2), { exact: true })).toBeVisible();
   await expect(page.getByRole('button', { name: words.removeSample })).toHaveCount(0);
 });
+
+test('an emoji alone is no name, and the teacher can count an answer whose sender is written like an earlier one', async ({ page, opened }) => {
+  await opened();
+  const chat = page.getByRole('textbox', { name: words.chat });
+  await page.getByRole('button', { name: words.trySample }).click();
+  const [code] = (await chat.inputValue()).match(/dlqa2\.\w+/g) ?? [];
+  await page.getByRole('button', { name: words.removeSample }).click();
+  await chat.fill(['🌸 Malee 🌸', '🌸 Ploy', 'Nong มาลี', 'Nong แซม'].map((name) => `10:32 ${name} ${code}`).join('\n'));
+  const expectAnswers = (count: number) => expect(page.getByRole('status').getByText(words.counted(count), { exact: true })).toBeVisible();
+  await expectAnswers(3);
+  const listed = page.getByRole('group', { name: words.similar }).getByRole('checkbox');
+  await expect(listed).toHaveAccessibleName(words.similarSender(4, 'Nong แซม', 'Nong มาลี'));
+  await listed.check();
+  await expectAnswers(4);
+  await page.getByRole('checkbox', { name: words.showNames }).check();
+  await expect(page.locator('.names li')).toHaveText(['🌸 Malee 🌸', '🌸 Ploy', 'Nong มาลี', 'Nong แซม']);
+  await listed.uncheck();
+  await expectAnswers(3);
+});

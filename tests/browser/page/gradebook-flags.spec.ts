@@ -41,6 +41,27 @@ test('a cut hand-in is flagged in its row and in the download', async ({ page })
   expect(rows.filter((row) => row.includes(words.inDoubt))).toEqual([expect.stringContaining('Student B')]);
 });
 
+test('two rows with one name and no ID keep their total, and the gradebook asks about them', async ({ page }) => {
+  await open(page, 'teach.html#codes');
+  const codes = storedCodes.levels.join(' ');
+  await grade(page, `Name,Codes\nMalee,${codes}\nMalee,${codes}`);
+  await expect(page.locator('tbody .total')).toHaveText(['2?']);
+  const question = page.getByRole('radiogroup', { name: 'Malee (Line 2), Malee (Line 3)' });
+  await question.getByRole('radio', { name: words.differentStudents }).check();
+  await expect(page.locator('tbody .total')).toHaveText(['2', '2']);
+  await expect(page.getByRole('radiogroup')).toHaveCount(1);
+});
+
+test('one answer joins the rows of every student whose ID is written in two ways', async ({ page }) => {
+  await open(page, 'teach.html#codes');
+  const rows = [1, 2, 3, 4, 5].map((it) => `650${it}.0,Student ${it},\n650${it},Student ${it},${storedCodes.levels.join(' ')}`);
+  await grade(page, ['Student ID,Name,Codes', ...rows].join('\n'));
+  const question = page.getByRole('radiogroup');
+  await expect(question).toHaveAccessibleName(/^6501\.0 Student 1 = 6501 Student 1, .* and 2 more$/);
+  await question.getByRole('radio', { name: words.oneStudentEach }).check();
+  await expect(page.locator('tbody .total')).toHaveText(['2', '2', '2', '2', '2']);
+});
+
 test('the unedited template is not graded, and an edited one is in the heading and the total', async ({ page }) => {
   await open(page, 'teach.html#exercise');
   await page.getByText(authoring.write).click();

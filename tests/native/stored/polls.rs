@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 /// Asserts that the poll at `link` counts `code` as one answer with this prediction.
 fn assert_counts(link: &str, code: &str, prediction: &str, is_right: bool) {
-    let tally = open(link).result(code).tally;
+    let tally = open(link).result(code, &[]).tally;
     let counted = tally.piles.iter().find(|pile| pile.names.len() == 1).expect(code);
     assert_eq!(counted.answer.code().expect(code), prediction, "{link}");
     assert_eq!(counted.right, is_right, "{link}: {code}");

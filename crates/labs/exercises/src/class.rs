@@ -13,7 +13,7 @@ use lifecycle::{Answer, Lifecycle, Move, ProspectView, Session, SessionViews as 
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-pub use poll::{OtherPoll, Poll, PollChoice, PollPage, PollResult, PollView};
+pub use poll::{OtherPoll, Poll, PollChoice, PollPage, PollResult, PollView, SimilarSender};
 
 /// The prefix of a version 1 answer code. A phone keyboard may capitalize its first character.
 const MARK: &str = "dlqa1.";

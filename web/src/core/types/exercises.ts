@@ -176,6 +176,8 @@ export type PollResult = {
   tally: Tally;
   /** The number of answers that were not counted because their sender, or an earlier code on their line, had already answered. */
   ignored: number;
+  /** The answers that may be from a new sender or from one who had already answered, in chat order. */
+  similar: Array<SimilarSender>;
   /** The other polls on this question whose codes are in the chat, latest first. Those codes are not counted. */
   other_polls: Array<OtherPoll>;
 };
@@ -239,6 +241,16 @@ export type RubricPoint = {
   name: RubricName;
   /** Whether the note meets the requirement. */
   met: boolean;
+};
+
+/** A sender who is written almost like an earlier one. Their answer counts only if the teacher says so. */
+export type SimilarSender = {
+  /** The line of their first answer, from 1. */
+  line: number;
+  /** The words that may be their name. */
+  sender: string;
+  /** The words that may be the earlier sender's name. */
+  earlier: string;
 };
 
 /** Overrides of the course's default starting state. */

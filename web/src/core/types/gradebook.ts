@@ -14,7 +14,14 @@ export type BrokenHandIn = {
 /** The exercises that can be graded, in the order of their columns. */
 export type Catalog = { sets: Array<CatalogSet> };
 
-export type CatalogSet = { name: string; exercises: Array<string>; is_assigned: boolean; is_self_reported: boolean };
+export type CatalogSet = {
+  name: string;
+  exercises: Array<string>;
+  is_assigned: boolean;
+  is_self_reported: boolean;
+  /** Whether the set stays out of the table even if no set is assigned. */
+  is_excluded: boolean;
+};
 
 /** One exercise. */
 export type Column = {
@@ -38,18 +45,32 @@ export type ColumnGroup = {
   columns: Array<Column>;
 };
 
-/** Two rows that may or may not be one student. */
+/** Rows that may or may not be one student. */
 export type Doubt = {
   /** Why the rows may be the same student. */
   kind: DoubtKind;
-  /** For each of the two rows, its ID and name, and its first line in the input (0 if it is only in the class list). */
+  /**
+   * For each row, its ID and name, and its first line in the input (0 if it is only in the class list). For
+   * [`DoubtKind::IdFormat`], the two rows of each student are adjacent.
+   */
   rows: Array<[string, number]>;
-  /** Identifies this doubt in [`Options::answers`]. It stays the same when rows are added to the input. */
+  /**
+   * Identifies this doubt in [`Options::answers`](super::Options::answers). It stays the same when other students' rows are
+   * added to the input.
+   */
   key: string;
 };
 
-/** Why it is uncertain whether two rows are one student. */
-export type DoubtKind = 'other_row' | 'same_id' | 'same_email' | 'same_name';
+/** Why it is uncertain whether rows are one student. */
+export type DoubtKind =
+  | 'other_row'
+  | 'same_id'
+  | 'same_email'
+  | 'same_name'
+  | 'repeated_name'
+  | 'similar_sender'
+  | 'same_emoji'
+  | 'id_format';
 
 /** The encoding that was detected. */
 export type Encoding = 'UTF-8' | 'UTF-16' | 'Windows-874';

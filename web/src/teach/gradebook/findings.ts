@@ -7,6 +7,9 @@ import { type ListName, type Paging, paged } from './pages.ts';
 import type { Titles } from './sets.ts';
 import type { GradebookWords } from './words.en.ts';
 
+/** How many of a doubt's rows are shown, or how many of its pairs, which are only examples of one ID format. */
+const [MAX_ROWS, MAX_PAIRS] = [20, 3];
+
 /** What can make a student's total too low and is not in its row. */
 export function warnings({ problems, unlisted, broken_hand_ins: broken }: Table, words: GradebookWords): unknown[] {
   const unverified = problems.filter(({ needs_exercise }) => needs_exercise).length;
@@ -47,13 +50,17 @@ export function findings(
   const shared = ({ exercise, variant, students }: SharedCode) =>
     html`<b>${words.variantOf(titles.exercise(exercise), variant)}</b>: ${students.map((index) => studentLabel(table.students[index])).join(', ')}`;
   const doubt = ([index, { kind, rows, key }]: [number, Doubt]) => {
-    const names = rows.map(([name, line]) => (line ? `${name} (${words.line(line)})` : name));
+    const hasPairs = kind === 'id_format';
+    const labels = rows.map(([name, line]) => (line && !hasPairs ? `${name} (${words.line(line)})` : name));
+    const all = hasPairs ? labels.flatMap((label, at) => (at % 2 ? `${labels[at - 1]} = ${label}` : [])) : labels;
+    const names = all.slice(0, hasPairs ? MAX_PAIRS : MAX_ROWS);
+    if (names.length < all.length) names.push(words.more(all.length - names.length));
     const option = (label: string, isOne: boolean) => html`<label class="check">
       <input type="radio" name="doubt-${index}" .checked=${live(answers.get(key) === isOne)} @change=${() => change([...new Map(answers).set(key, isOne)])} />${label}
     </label>`;
     return html`<div role="radiogroup" aria-label=${names.join(', ')}>
-      <b><bdi>${names[0]}</bdi>, <bdi>${names[1]}</bdi></b><br />${words.doubts[kind]}
-      <div class="columns">${option(words.oneStudent, true)}${option(words.differentStudents, false)}</div>
+      ${names.map((name) => html`<b><bdi>${name}</bdi></b><br />`)}${words.doubts[kind]}
+      <div class="columns">${option(hasPairs ? words.oneStudentEach : words.oneStudent, true)}${option(words.differentStudents, false)}</div>
     </div>`;
   };
   const broken = ({ line, name, missing_lines }: BrokenHandIn) =>

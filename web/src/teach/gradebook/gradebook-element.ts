@@ -17,7 +17,7 @@ import { type Grades, Grading } from './grading.ts';
 import { OwnExercises } from './own-exercises.ts';
 import type { Paging } from './pages.ts';
 import { checkbox, readingPanel } from './reading.ts';
-import { type Course, type GradedSet, gradedSets, titlesOf } from './sets.ts';
+import { type Course, EXCLUDED_SET, type GradedSet, gradedSets, titlesOf } from './sets.ts';
 import { storeAssignment, storedAssignment } from './stored-assignment.ts';
 import { type GradebookWords, gradebookWords } from './words.en.ts';
 
@@ -168,6 +168,7 @@ export class GradebookElement extends LitElement {
   #assignment(words: GradebookWords): TemplateResult {
     const { earlier } = this.course;
     const sets = this.#sets.flatMap((set) => {
+      if (set.name === EXCLUDED_SET) return [];
       if (set.name !== earlier.name) return [set];
       return earlier.isOffered || this.hasEarlierCodes ? [{ ...set, title: earlier.title }] : [];
     });
@@ -184,7 +185,7 @@ export class GradebookElement extends LitElement {
         <button class="primary" @click=${() => (progress ? this.#grading.clear() : this.#gradeAndShow())}>${progress ? words.cancel : words.grade}</button>
         ${fileButton(words.open, false, ([file]) => this.#setInput('', file))} ${progress ? bar : nothing}
       </div>
-      <p class="grades-summary" role="status" tabindex="-1"><b>${progress ? words.running : grades && words.summary(this.#own.withoutExcluded(grades.table))}</b></p>`;
+      <p class="grades-summary" role="status" tabindex="-1"><b>${progress ? words.running : grades && words.summary(grades.table)}</b></p>`;
   }
 
   #error(words: GradebookWords): unknown {
@@ -195,7 +196,7 @@ export class GradebookElement extends LitElement {
   }
 
   #results(grades: Grades, words: GradebookWords): TemplateResult {
-    const table = this.#own.withoutExcluded(grades.table);
+    const { table } = grades;
     const titles = titlesOf(this.#sets);
     const turn: Paging['turn'] = (list, page) => {
       this.pages = { ...this.pages, [list]: page };

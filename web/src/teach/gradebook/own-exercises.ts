@@ -1,7 +1,6 @@
 // The teacher's saved exercises as the gradebook's columns, and the choice of which ones to grade.
 import { html, nothing, type TemplateResult } from 'lit';
 import { localStore, storageKeys } from '../../core/storage.ts';
-import type { Table } from '../../core/types/gradebook.ts';
 import type { Verifier } from '../../core/verifier.ts';
 import { type Language, languages } from '../../ui/text/language.ts';
 import { savedExercises } from '../authoring/saved-exercises.ts';
@@ -26,7 +25,7 @@ const eitherVersion = (one: Verifier, other: Verifier): Verifier => ({
 });
 
 /** One for each ID. */
-function columns(): OwnExercise[] {
+function columns(excluded: ReadonlySet<string>): OwnExercise[] {
   const { list } = savedExercises;
   const byId = new Map<string, OwnExercise>();
   for (const { exercise } of list) {
@@ -34,7 +33,7 @@ function columns(): OwnExercise[] {
     const { id, verifier } = exercise;
     const earlier = byId.get(id)?.verifier;
     const title = Object.fromEntries(languages.map((it) => [it, distinctTitle(exercise, list, it)])) as OwnExercise['title'];
-    byId.set(id, { id, title, verifier: earlier ? eitherVersion(verifier, earlier) : verifier });
+    byId.set(id, { id, title, isExcluded: excluded.has(id), verifier: earlier ? eitherVersion(verifier, earlier) : verifier });
   }
   return [...byId.values()];
 }
@@ -43,27 +42,16 @@ export class OwnExercises {
   readonly #host: Host;
   /** The saved list also has the exercises of earlier weeks and other classes. */
   readonly #excluded = new Set(localStore.read(storageKeys.excludedExercises)?.split('\n').filter(Boolean));
-  /** The exercises to grade. */
-  list: OwnExercise[] = this.#included();
+  list: OwnExercise[] = columns(this.#excluded);
 
   constructor(host: Host) {
     this.#host = host;
     savedExercises.watch(() => this.#update());
   }
 
-  #included(): OwnExercise[] {
-    return columns().filter(({ id }) => !this.#excluded.has(id));
-  }
-
   #update(): void {
-    this.list = this.#included();
+    this.list = columns(this.#excluded);
     this.#host.regrade();
-  }
-
-  /** A code of an exercise that the teacher has left out is no problem. */
-  withoutExcluded(table: Table): Table {
-    const known = columns().filter(({ id }) => this.#excluded.has(id));
-    return { ...table, problems: table.problems.filter(({ exercise }) => !known.some(({ id }) => id === exercise)) };
   }
 
   render(language: Language): TemplateResult {
@@ -75,9 +63,9 @@ export class OwnExercises {
       this.#update();
     };
     return html`<details class="own">
-        <summary>${words.title(this.list.length)}</summary>
+        <summary>${words.title(this.list.filter(({ isExcluded }) => !isExcluded).length)}</summary>
         <p>${words.lead} <a href="#exercise">${words.add}</a></p>
-        ${columns().map(({ id, title }) => checkbox(title[language], !this.#excluded.has(id), include(id)))}
+        ${this.list.map(({ id, title, isExcluded }) => checkbox(title[language], !isExcluded, include(id)))}
       </details>
       ${error ? html`<p role="alert">${authoringWords[language].failed} <code>${error}</code></p>` : nothing}`;
   }

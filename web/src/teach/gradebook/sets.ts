@@ -10,8 +10,13 @@ export interface OwnExercise {
   /** The name in its codes. */
   id: string;
   title: Record<Language, string>;
+  /** Whether the teacher has cleared its checkbox. */
+  isExcluded: boolean;
   verifier: Verifier;
 }
+
+/** The set of the teacher's excluded exercises. Like unassigned ones, they are verified but are in no total. */
+export const EXCLUDED_SET = 'excluded';
 
 export interface GradedSet {
   name: string;
@@ -46,9 +51,17 @@ export interface Course {
 /** In the order of their columns. */
 export function gradedSets(course: Course, own: OwnExercise[], language: Language): GradedSet[] {
   const words = gradebookWords[language];
+  const ownSet = (name: string): GradedSet => ({
+    name,
+    title: words.own.set,
+    exercises: own
+      .filter(({ isExcluded }) => isExcluded === (name === EXCLUDED_SET))
+      .map(({ id, title }) => ({ name: id, title: title[language] })),
+  });
   const sets: GradedSet[] = [
     ...course.sets,
-    { name: 'own', title: words.own.set, exercises: own.map(({ id, title }) => ({ name: id, title: title[language] })) },
+    ownSet('own'),
+    ownSet(EXCLUDED_SET),
     { name: 'code', title: words.codingSet, exercises: course.codingTasks },
   ];
   return sets.filter(({ exercises }) => exercises.length > 0);
@@ -67,6 +80,7 @@ export const catalogOf = (sets: GradedSet[], assigned: ReadonlySet<string>): Cat
         exercises: exercises.map((exercise) => exercise.name).filter((exercise) => isAssignedIn(assigned, name, exercise) === is_assigned),
         is_assigned,
         is_self_reported: name === 'code',
+        is_excluded: name === EXCLUDED_SET,
       }))
       .filter((part) => part.exercises.length > 0);
   }),

@@ -28,8 +28,9 @@ export class Poll {
     return ClassPoll.teacherLink(question, id, withholds, note);
   }
 
-  result(chat: string): PollResult {
-    return this.#poll.result(new TextEncoder().encode(chat)) as PollResult;
+  /** `counted` has the similar senders who are other students. */
+  result(chat: string, counted: Iterable<string> = []): PollResult {
+    return this.#poll.result(new TextEncoder().encode(chat), [...counted].join('\n')) as PollResult;
   }
 
   correctChoice(): PollChoice | undefined {

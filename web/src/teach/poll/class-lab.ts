@@ -50,6 +50,8 @@ export class ClassLabElement extends LabShell {
 
   #lifecycle: LifecycleEngine | undefined;
   #customQuestion = '';
+  /** The senders who are written like an earlier one, and whom the teacher counts as other students. */
+  readonly #counted = new Set<string>();
 
   get #words(): ClassText {
     return classTexts[this.language];
@@ -89,7 +91,7 @@ export class ClassLabElement extends LabShell {
     if (!isPrepared(question)) this.#customQuestion = question;
     this.isRevealed = false;
     if (this.isSample) this.chat = this.#sampleChat(poll);
-    this.current = { poll, scenario: openScenario(question, this.#lifecycle), result: poll.result(this.chat) };
+    this.current = { poll, scenario: openScenario(question, this.#lifecycle), result: poll.result(this.chat, this.#counted) };
     this.setLink(poll.view.link);
     return poll;
   }
@@ -108,7 +110,7 @@ export class ClassLabElement extends LabShell {
     if (isSample !== this.isSample) this.isRevealed = false;
     this.isSample = isSample;
     this.chat = chat;
-    this.current = { ...current, result: current.poll.result(chat) };
+    this.current = { ...current, result: current.poll.result(chat, this.#counted) };
   }
 
   protected content(): unknown {
@@ -184,6 +186,7 @@ export class ClassLabElement extends LabShell {
     const restart = () => {
       this.chat = '';
       this.isSample = false;
+      this.#counted.clear();
       this.#change(poll, { id: null, withholds: poll.view.withholds || !poll.view.id });
     };
     return this.#classLink(poll.view.ask_link, words.link, words.shareNote, html`<button @click=${restart}>${words.newPoll}</button>`);
@@ -210,10 +213,24 @@ export class ClassLabElement extends LabShell {
       <p class="note">${words.chatNote}</p>
       ${this.isSample || !this.chat.trim() ? html`<button @click=${toggleSample}>${this.isSample ? words.removeSample : words.trySample}</button>` : nothing}
       <p role="status"><b>${count > 0 ? words.counted(count) : words.none}</b> ${ignored > 0 ? html`<span>${words.ignored(ignored)}</span>` : nothing}</p>
+      ${result.similar.length > 0 ? this.#similarSenders(current) : nothing}
       ${latest ? html`<p class="problem">${words.otherPoll(otherCodes)}</p>` : nothing}
       ${latest && count === 0 ? html`<button @click=${() => this.#change(poll, { id: latest.id })}>${words.openOtherPoll}</button>` : nothing}
       ${tally.strange.length > 0 ? html`<p class="problem">${words.strange(tally.strange.join(', '))}</p>` : nothing}
       ${tally.left_out > 0 ? html`<p class="problem">${words.leftOut(tally.left_out)}</p>` : nothing}`;
+  }
+
+  #similarSenders(current: Current): TemplateResult {
+    const words = this.#words;
+    const option = ({ line, sender, earlier }: PollResult['similar'][number]) =>
+      checkbox(words.similarSender(line, sender, earlier), this.#counted.has(sender), (counts) => {
+        this.#counted[counts ? 'add' : 'delete'](sender);
+        this.#count(current, this.chat, this.isSample);
+      });
+    return html`<div class="similar" role="group" aria-labelledby="similar">
+      <p class="problem" id="similar">${words.similar}</p>
+      ${current.result.similar.map(option)}
+    </div>`;
   }
 
   #results({ poll, scenario, result }: Current): TemplateResult | typeof nothing {

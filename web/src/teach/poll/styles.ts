@@ -72,6 +72,12 @@ const own = css`
     align-self: center;
     flex: 1 1 10rem;
   }
+  .similar {
+    overflow-wrap: anywhere;
+  }
+  .similar .check {
+    display: flex;
+  }
   .answer p {
     margin: 0;
   }

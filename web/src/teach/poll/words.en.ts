@@ -50,6 +50,8 @@ export const words = {
   none: 'No answers yet.',
   counted: (count: number) => (count === 1 ? '1 answer' : `${count} answers`),
   ignored: (count: number) => `${count === 1 ? '1 later answer was' : `${count} later answers were`} ignored: each sender’s first answer counts.`,
+  similar: 'These may be from someone who has already answered. Select each one that is from another student, to count it.',
+  similarSender: (line: number, sender: string, earlier: string) => `Line ${line}: “${sender}” (similar to “${earlier}”)`,
   otherPoll: (count: number) => `Not counted: ${count === 1 ? '1 code is' : `${count} codes are`} from another poll on this question.`,
   openOtherPoll: 'Count that poll instead',
   strange: (lines: string) => `Not counted: the code on line ${lines} is mistyped or belongs to another question.`,

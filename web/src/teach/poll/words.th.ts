@@ -49,6 +49,8 @@ export const words: ClassText = {
   none: 'ยังไม่มีคำตอบ',
   counted: (count: number) => `${count} คำตอบ`,
   ignored: (count: number) => `ไม่ได้นับคำตอบที่ส่งซ้ำภายหลัง ${count} คำตอบ เพราะนับเฉพาะคำตอบแรกของแต่ละคน`,
+  similar: 'คำตอบเหล่านี้อาจมาจากคนที่ตอบไปแล้ว ถ้าเป็นคนละคน ให้เลือกเพื่อนับคำตอบนั้น',
+  similarSender: (line: number, sender: string, earlier: string) => `บรรทัดที่ ${line}: “${sender}” (คล้ายกับ “${earlier}”)`,
   otherPoll: (count: number) => `ไม่ได้นับ ${count} รหัส เพราะเป็นของโพลรอบอื่นที่ใช้คำถามเดียวกัน`,
   openOtherPoll: 'นับโพลรอบนั้นแทน',
   strange: (lines: string) => `ไม่ได้นับบรรทัดที่ ${lines} เพราะรหัสพิมพ์ผิดหรือเป็นของคำถามอื่น`,

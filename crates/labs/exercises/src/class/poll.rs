@@ -62,7 +62,7 @@ pub enum PollPage {
 /// let view = poll.view();
 /// assert_eq!(view.ask_link, "ask2.w..redrive.1.lifecycle.c.abcd");
 /// let [first, second, ..] = &view.choices[..] else { unreachable!() };
-/// let result = poll.result(&format!("Malee: {}\nMalee: {}", first.code, second.code));
+/// let result = poll.result(&format!("Malee: {}\nMalee: {}", first.code, second.code), &[]);
 /// assert_eq!(result.tally.piles[0].names, ["Malee"]);
 /// assert_eq!(result.ignored, 1);
 /// # Ok::<(), machine::LinkFault>(())
@@ -120,8 +120,22 @@ pub struct PollResult {
     pub tally: Tally,
     /// The number of answers that were not counted because their sender, or an earlier code on their line, had already answered.
     pub ignored: u32,
+    /// The answers that may be from a new sender or from one who had already answered, in chat order.
+    pub similar: Vec<SimilarSender>,
     /// The other polls on this question whose codes are in the chat, latest first. Those codes are not counted.
     pub other_polls: Vec<OtherPoll>,
+}
+
+/// A sender who is written almost like an earlier one. Their answer counts only if the teacher says so.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct SimilarSender {
+    /// The line of their first answer, from 1.
+    pub line: u32,
+    /// The words that may be their name.
+    pub sender: String,
+    /// The words that may be the earlier sender's name.
+    pub earlier: String,
 }
 
 /// Another poll on the same question.
@@ -216,12 +230,14 @@ impl Poll {
     }
 
     /// Counts a pasted chat. Codes of version 1 name no poll, so they count in every poll on their question.
-    pub fn result(&self, pasted: &str) -> PollResult {
+    ///
+    /// `counted` has each [`SimilarSender::sender`] who, according to the teacher, is another student.
+    pub fn result(&self, pasted: &str, counted: &[String]) -> PollResult {
         let choices = self.question.codes();
         // For each other poll's ID, the position of its last code and the number of its codes.
         let mut others: BTreeMap<String, (usize, u32)> = BTreeMap::new();
         let mut position = 0;
-        let (tally, ignored) = tally::count(&choices, pasted, |code| {
+        let result = tally::count(&choices, pasted, counted, |code| {
             position += 1;
             let Some(id) = code.strip_prefix(CODE_PREFIX).and_then(|rest| rest.get(..ID_LENGTH)) else {
                 return tally::Match::among(&choices, code);
@@ -239,7 +255,7 @@ impl Poll {
         let mut others: Vec<_> = others.into_iter().collect();
         others.sort_by_key(|(_, (last, _))| std::cmp::Reverse(*last));
         let other_polls = others.into_iter().map(|(id, (_, codes))| OtherPoll { id, codes }).collect();
-        PollResult { tally, ignored, other_polls }
+        PollResult { other_polls, ..result }
     }
 
     /// The code of an answer. It does not depend on the note or the feedback setting, so changing those keeps posted codes valid.

@@ -1,17 +1,49 @@
 //! Parses a chat or a plain list, and attributes each line to its sender if the sender is certain.
 
-use super::Format;
 use super::headers::{self, Header};
 use super::names::{self, MAX_WORDS};
 use super::quotations::{names_another, nested, words_of};
+use super::{Format, gather};
 use std::collections::BTreeSet;
+
+/// Who wrote a line.
+#[derive(Clone, Debug)]
+pub(crate) struct Sender {
+    /// The part of `words` that seems to be the name.
+    pub(crate) name: String,
+    /// The words, exactly as written, that may be the name. Where the format does not delimit it, some may be the message.
+    pub(crate) words: Vec<String>,
+}
+
+impl Sender {
+    /// A sender whose name the format delimits.
+    pub(super) fn marked(name: String) -> Self {
+        Sender { words: name.split(' ').map(str::to_owned).collect(), name }
+    }
+
+    /// A sender whose name is somewhere in `text`, before any colon.
+    fn within(name: String, text: &str) -> Self {
+        let text = text.split_once(": ").map_or(text, |(name, _)| name);
+        let text = text.trim_matches([' ', '\t', ',', ';', ':', '-', '•', '"']);
+        Sender { name, words: text.split_whitespace().take(MAX_WORDS + 1).map(str::to_owned).collect() }
+    }
+
+    /// The name in lowercase, for comparison, and as it is shown. An emoji alone is no name, so the next word is added to it.
+    pub(crate) fn full_name(&self) -> (String, String) {
+        let next = self.words.iter().position(|word| !names::is_symbols(word));
+        match next.filter(|at| names::is_symbols(&self.name) && !names::is_message_word(&self.words[*at])) {
+            Some(at) => (names::key(&self.words[..=at].join(" ")), names::extended(&self.words, at + 1)),
+            None => (names::key(&self.name), self.name.clone()),
+        }
+    }
+}
 
 /// A line, and who wrote it.
 pub(crate) struct ChatLine<'a> {
     /// The line number, from 1.
     pub(crate) number: u32,
     /// `None` when the sender is not certain.
-    pub(crate) sender: Option<String>,
+    pub(crate) sender: Option<Sender>,
     /// The whole line.
     pub(crate) text: &'a str,
     /// Whether the line is marked as a quotation, a reply or a reaction.
@@ -52,15 +84,19 @@ pub(crate) fn read<'a>(text: &'a str, codes: &dyn Fn(&str) -> CodeSpan, class_li
     } else {
         chat_senders(&lines, format, &names)
     };
-    let everyone: BTreeSet<String> = senders.iter().flatten().map(|name| words_of(name).join(" ")).collect();
-    let is_nested =
-        nested(lines.iter().zip(&senders).map(|(it, sender)| (it.text, &it.header, sender.as_deref())));
+    let everyone: BTreeSet<String> = gather(senders.iter().flatten().map(|it| words_of(&it.name).join(" ")));
+    let is_nested = nested(
+        lines
+            .iter()
+            .zip(&senders)
+            .map(|(it, sender)| (it.text, &it.header, sender.as_ref().map(|it| &*it.name))),
+    );
     let lines =
         (1..).zip(&lines).zip(senders).zip(is_nested).filter(|(((_, line), _), _)| line.codes.is_some());
     let lines = lines.map(|(((number, line), sender), is_nested)| {
         let message = if let Header::Message { text, .. } = line.header { text } else { line.text };
         let may_be_quotation = sender.as_ref().is_some_and(|own| {
-            (is_nested && format == Format::SenderAbove) || names_another(message, own, &everyone)
+            (is_nested && format == Format::SenderAbove) || names_another(message, &own.name, &everyone)
         });
         ChatLine { number, sender, text: line.text, is_quotation: is_quotation(message), may_be_quotation }
     });
@@ -94,7 +130,10 @@ fn lead(text: &str, start: usize) -> &str {
 /// Removes separators, quotes, emoji and a list's numbering.
 fn trimmed(text: &str) -> &str {
     let is_edge = |it: char| !(it.is_alphanumeric() || names::is_thai(it) || matches!(it, '.' | '(' | ')'));
-    let text = text.trim_matches(is_edge);
+    without_numbering(text.trim_matches(is_edge))
+}
+
+fn without_numbering(text: &str) -> &str {
     let is_numbering = |word: &str| {
         word.strip_suffix(['.', ')'])
             .is_some_and(|it| it.len() <= 3 && it.bytes().all(|it| it.is_ascii_digit()))
@@ -145,7 +184,7 @@ impl Names {
     fn new(lines: &[Line], format: Format, class_list: &[&str]) -> Self {
         if !class_list.is_empty() {
             return Names {
-                known: class_list.iter().map(|name| names::key(name)).collect(),
+                known: gather(class_list.iter().map(|name| names::key(name))),
                 is_class_list: true,
             };
         }
@@ -157,7 +196,7 @@ impl Names {
             Header::Text if format == Format::List => clean_name(line).map(names::key),
             _ => None,
         };
-        Names { known: lines.iter().filter_map(name).collect(), is_class_list: false }
+        Names { known: gather(lines.iter().filter_map(name)), is_class_list: false }
     }
 
     fn has(&self, name: &str) -> bool {
@@ -174,19 +213,27 @@ impl Names {
         (!words.get(length).is_some_and(continues)).then(|| name(length))
     }
 
-    fn in_list(&self, line: &Line) -> Option<String> {
+    fn in_list(&self, line: &Line) -> Option<Sender> {
+        let (start, end) = line.codes?;
+        let before = lead(line.text, start);
         let clean = clean_name(line)
             .filter(|name| !self.is_class_list || self.has(name) || self.has(names::split_id(name).1));
-        clean.map(names::tidy).or_else(|| {
-            let before = trimmed(lead(line.text, line.codes?.0));
-            self.at_start(&before.split_whitespace().take(MAX_WORDS + 1).collect::<Vec<_>>())
-        })
+        let name = clean.map(names::tidy).or_else(|| {
+            self.at_start(&trimmed(before).split_whitespace().take(MAX_WORDS + 1).collect::<Vec<_>>())
+        })?;
+        let text = if before.trim().is_empty() { line.text.get(end..)? } else { before };
+        Some(Sender::within(name, without_numbering(text.trim())))
     }
 
-    fn in_desktop(&self, line: &Line, rest: &str) -> Option<String> {
+    fn in_desktop(&self, line: &Line, rest: &str) -> Option<Sender> {
         let (words, length) = unmarked(line, rest);
+        Some(Sender::within(self.in_words(&words, length)?, &words.join(" ")))
+    }
+
+    /// The name at the start of `words`, of which `length` seem to be the name.
+    fn in_words(&self, words: &[&str], length: usize) -> Option<String> {
         if self.is_class_list {
-            return self.at_start(&words);
+            return self.at_start(words);
         }
         let name = words[..length].join(" ");
         if let Some(name) = name.strip_suffix(':') {
@@ -200,14 +247,14 @@ impl Names {
 }
 
 /// The sender of each line of a list: the name on the same line, or the name directly above a block of bare codes.
-fn list_senders(lines: &[Line], names: &Names) -> Vec<Option<String>> {
+fn list_senders(lines: &[Line], names: &Names) -> Vec<Option<Sender>> {
     let mut heading = None;
     let sender = |line: &Line| {
         let Some((start, _)) = line.codes else {
             let name = trimmed(line.text);
             let is_name =
                 if names.is_class_list { names.has(name) } else { is_student(name, names::looks_like_name) };
-            heading = is_name.then(|| names::tidy(name));
+            heading = is_name.then(|| Sender::within(names::tidy(name), without_numbering(line.text.trim())));
             return None;
         };
         let own = names.in_list(line);
@@ -229,7 +276,7 @@ fn is_name_line(text: &str) -> bool {
 }
 
 /// The sender of each line of a chat. A message continues until the next header, or a line that may be an unrecognized header.
-fn chat_senders(lines: &[Line], main: Format, names: &Names) -> Vec<Option<String>> {
+fn chat_senders(lines: &[Line], main: Format, names: &Names) -> Vec<Option<Sender>> {
     let has_odd_quotes = |text: &str| text.matches('"').count() % 2 == 1;
     let opens_quote = |text: &str| text.starts_with('"') && has_odd_quotes(text);
     // LINE for iOS puts a message of several lines in quotes.
@@ -251,7 +298,7 @@ fn chat_senders(lines: &[Line], main: Format, names: &Names) -> Vec<Option<Strin
             Header::Message { format: own, sender: name, text }
                 if *own != Format::SenderAbove || main == *own =>
             {
-                (sender, format) = (name.clone(), *own);
+                (sender, format) = (name.clone().map(Sender::marked), *own);
                 is_quoted = format == Format::LineExport && opens_quote(text);
                 is_own = !text.trim_start().starts_with("Re") || !is_quotation(text);
             }
@@ -267,7 +314,7 @@ fn chat_senders(lines: &[Line], main: Format, names: &Names) -> Vec<Option<Strin
                     if !is_continued {
                         sender = above
                             .filter(|it| names::may_be_name(it.text))
-                            .and_then(|it| names::marked(it.text));
+                            .and_then(|it| names::marked(it.text).map(Sender::marked));
                     }
                 }
                 format = main;
@@ -280,7 +327,7 @@ fn chat_senders(lines: &[Line], main: Format, names: &Names) -> Vec<Option<Strin
                 }
                 // A list pasted after the chat, or a code that is passed on for a friend.
                 let other = clean_name(line)
-                    .filter(|name| sender.as_deref().map(names::key) != Some(names::key(name)));
+                    .filter(|name| sender.as_ref().map(|it| names::key(&it.name)) != Some(names::key(name)));
                 // Some programs show a sender without a time.
                 let may_be_sender =
                     format == Format::SenderAbove && line.codes.is_none() && is_name_line(line.text);

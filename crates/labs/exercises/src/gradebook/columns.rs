@@ -1,8 +1,8 @@
 //! Detects a spreadsheet's header row, and which columns identify a student.
 
 use super::headers::starts_with_time;
-use super::names;
 use super::sheet::Record;
+use super::{gather, names};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -147,7 +147,7 @@ impl<'a> Values<'a> {
     }
 
     fn distinct(&self) -> usize {
-        self.texts.iter().collect::<BTreeSet<_>>().len()
+        gather::<_, BTreeSet<&str>>(self.texts.iter()).len()
     }
 }
 

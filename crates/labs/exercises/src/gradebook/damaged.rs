@@ -2,7 +2,7 @@
 
 use super::names::{id_key, key};
 use super::students::{Identity, Student};
-use super::{BrokenHandIn, Submission, excerpt};
+use super::{BrokenHandIn, Submission, excerpt, gather};
 use crate::finder::{Found, Kind};
 use crate::hand_in::{self, Claim};
 use std::collections::{BTreeMap, BTreeSet};
@@ -73,9 +73,9 @@ impl Class<'_> {
             return Vec::new();
         }
         let intact: IntactLines =
-            self.lines_of(Kind::HandIn).map(|it| (self.row_owner(it), it.payload(), it.number)).collect();
+            gather(self.lines_of(Kind::HandIn).map(|it| (self.row_owner(it), it.payload(), it.number)));
         let anybodys: IntactLines =
-            intact.iter().map(|&(_, payload, number)| (None, payload, number)).collect();
+            gather(intact.iter().map(|&(_, payload, number)| (None, payload, number)));
         damaged.retain(|line| {
             let owner = self.row_owner(line);
             !is_preview(line, owner, if owner.is_some() { &intact } else { &anybodys })
@@ -119,10 +119,16 @@ impl Class<'_> {
             }
         }
         let senders: BTreeMap<u32, Clue> =
-            self.lines_of(Kind::HandIn).filter_map(|it| Some((it.number, it.sender_clue()?))).collect();
+            gather(self.lines_of(Kind::HandIn).filter_map(|it| Some((it.number, it.sender_clue()?))));
         for (submission, owner) in self.submissions.iter().zip(self.owners).filter(|(it, _)| it.is_hand_in) {
             if let Some(clue) = senders.get(&submission.line) {
                 by_clue.entry(clue.clone()).or_default().extend(owner);
+            }
+        }
+        // The teacher's answers can give a sender's lines to students with longer names.
+        for (submission, owner) in self.submissions.iter().zip(self.owners) {
+            if let (Some(sender), Some(owner)) = (&submission.sender, owner) {
+                by_clue.entry(Clue::Name(key(&sender.name))).or_default().push(*owner);
             }
         }
         by_clue
@@ -130,7 +136,7 @@ impl Class<'_> {
 
     fn flag_those_without_work(&self, students: &mut [Student]) {
         let with_codes = self.submissions.iter().zip(self.owners).filter(|(it, _)| !it.codes.is_empty());
-        let with_work: BTreeSet<usize> = with_codes.filter_map(|(_, owner)| *owner).collect();
+        let with_work: BTreeSet<usize> = gather(with_codes.filter_map(|(_, owner)| *owner));
         for (index, student) in students.iter_mut().enumerate() {
             student.is_in_doubt |= !with_work.contains(&index);
         }

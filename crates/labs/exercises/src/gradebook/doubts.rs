@@ -1,15 +1,22 @@
 //! Finds "doubts", the pairs of rows that may be the same student, and applies the teacher's answer to each.
 
 use super::names::{id_key, key};
+use super::namesakes::Namesakes;
 use super::students::{self, Identity, Student};
-use super::{Options, Submission};
+use super::{Submission, id_formats};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// When many rows share a name, ID or email address, each is paired with at most this many of the earliest.
 const MAX_PAIRED: usize = 6;
 
-/// Why it is uncertain whether two rows are one student.
+/// The key of the one doubt of the kind [`DoubtKind::IdFormat`].
+const ID_FORMAT_KEY: &str = "ID format";
+
+/// Whether the rows of each answered doubt are one student, by the doubt's key.
+pub(super) type Answers<'a> = BTreeMap<&'a str, bool>;
+
+/// Why it is uncertain whether rows are one student.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -22,17 +29,27 @@ pub enum DoubtKind {
     SameEmail,
     /// The rows have the same name, and one of them has no email address and no ID, or only an ID from a hand-in.
     SameName,
+    /// Spreadsheet rows have the same name, and one has no ID, email address or hand-in. By default, they are one student.
+    RepeatedName,
+    /// A sender's chat lines differ in the words that may be the name. By default, they are one student.
+    SimilarSender,
+    /// Chat lines start with the same emoji, followed by different names. By default, they are different students.
+    SameEmoji,
+    /// Pairs of rows have IDs that differ only in format, or one is a participant number. By default, they are not merged.
+    IdFormat,
 }
 
-/// Two rows that may or may not be one student.
+/// Rows that may or may not be one student.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Doubt {
     /// Why the rows may be the same student.
     pub kind: DoubtKind,
-    /// For each of the two rows, its ID and name, and its first line in the input (0 if it is only in the class list).
+    /// For each row, its ID and name, and its first line in the input (0 if it is only in the class list). For
+    /// [`DoubtKind::IdFormat`], the two rows of each student are adjacent.
     pub rows: Vec<(String, u32)>,
-    /// Identifies this doubt in [`Options::answers`]. It stays the same when rows are added to the input.
+    /// Identifies this doubt in [`Options::answers`](super::Options::answers). It stays the same when other students' rows are
+    /// added to the input.
     pub key: String,
 }
 
@@ -94,17 +111,45 @@ impl Merges<'_> {
 pub(super) fn resolve(
     submissions: &[Submission],
     disagreements: &[[usize; 2]],
-    options: &Options,
+    namesakes: Namesakes,
+    given: &Answers,
     students: &mut Vec<Student>,
     owners: &mut [Option<usize>],
 ) -> Vec<Doubt> {
-    let pairs = pairs(disagreements, students, owners);
-    let doubts = describe(&pairs, submissions, students, owners);
-    let given: BTreeMap<&str, bool> = options.answers.iter().map(|(key, is_one)| (&**key, *is_one)).collect();
-    let answers: Vec<Option<bool>> = doubts.iter().map(|doubt| given.get(&*doubt.key).copied()).collect();
+    let found = pairs(disagreements, &namesakes.compared, students, owners);
+    let described = describe(&found, submissions, students, owners);
+    let for_all = given.get(ID_FORMAT_KEY).copied();
+    // Unless the teacher objects, these students are as well identified as their spreadsheet rows.
+    let mut is_identified: Vec<bool> = students.iter().map(is_identified).collect();
+    for (_, pair) in found.iter().filter(|(kind, _)| *kind == DoubtKind::IdFormat && for_all != Some(false)) {
+        let has_identified = pair.iter().any(|it| is_identified[*it]);
+        for student in pair {
+            is_identified[*student] = has_identified;
+        }
+    }
+    let mut id_format = Doubt { kind: DoubtKind::IdFormat, rows: Vec::new(), key: ID_FORMAT_KEY.to_owned() };
+    let (mut doubts, mut pairs, mut answers) = (namesakes.doubts, Vec::new(), Vec::new());
+    for ((kind, pair), doubt) in found.into_iter().zip(described) {
+        let answer = given.get(&*doubt.key).copied();
+        match (kind, answer) {
+            (DoubtKind::SameName, None) if pair.iter().all(|it| is_identified[*it]) => continue,
+            (DoubtKind::IdFormat, None) => {
+                id_format.rows.extend(doubt.rows);
+                answers.push(for_all);
+            }
+            _ => {
+                doubts.push(doubt);
+                answers.push(answer);
+            }
+        }
+        pairs.push((kind, pair));
+    }
+    if !id_format.rows.is_empty() {
+        doubts.insert(0, id_format);
+    }
     let (roots, open) = settle(&pairs, &answers, students);
 
-    for student in open {
+    for student in open.into_iter().chain(namesakes.open.iter().filter_map(|it| owners[*it])) {
         students[student].is_in_doubt = true;
     }
     for (student, root) in roots.iter().copied().enumerate().filter(|(student, root)| student != root) {
@@ -184,16 +229,24 @@ fn describe(
     pairs.iter().map(doubt).collect()
 }
 
-fn are_both_identified(one: &Student, other: &Student) -> bool {
-    let is_certain =
-        |it: &Student| !it.identity.email.is_empty() || (it.has_row && !it.identity.id.is_empty());
-    is_certain(one) && is_certain(other)
+fn is_identified(student: &Student) -> bool {
+    !student.identity.email.is_empty() || (student.has_row && !student.identity.id.is_empty())
 }
 
-fn pairs(disagreements: &[[usize; 2]], students: &[Student], owners: &[Option<usize>]) -> Vec<Pair> {
-    let mut pairs: Vec<Pair> = (disagreements.iter())
-        .filter_map(|[row, hand_in]| Some((DoubtKind::OtherRow, [owners[*row]?, owners[*hand_in]?])))
-        .collect();
+/// Each doubtful pair of students, once. `compared` has pairs of submission indexes that need no further doubt.
+fn pairs(
+    disagreements: &[[usize; 2]],
+    compared: &[[usize; 2]],
+    students: &[Student],
+    owners: &[Option<usize>],
+) -> Vec<Pair> {
+    let owners_of = |[one, other]: &[usize; 2]| Some([owners[*one]?, owners[*other]?]);
+    let mut disagreements: Vec<_> = disagreements.iter().filter_map(owners_of).collect();
+    let mut seen = BTreeSet::new();
+    disagreements.retain(|pair| is_new(&mut seen, *pair));
+    let mut pairs: Vec<Pair> =
+        id_formats::pairs(&disagreements, students).into_iter().map(|it| (DoubtKind::IdFormat, it)).collect();
+    pairs.extend(disagreements.into_iter().map(|it| (DoubtKind::OtherRow, it)));
     let mut alike: BTreeMap<(DoubtKind, String), Vec<usize>> = BTreeMap::new();
     for (student, Student { identity: Identity { id, name, email, .. }, .. }) in students.iter().enumerate() {
         let fields = [
@@ -204,7 +257,9 @@ fn pairs(disagreements: &[[usize; 2]], students: &[Student], owners: &[Option<us
         for (kind, value) in fields.into_iter().filter(|(_, value)| !value.is_empty()) {
             let earlier = alike.entry((kind, value)).or_default();
             let is_doubtful = |other: &&usize| {
-                kind != DoubtKind::SameName || !are_both_identified(&students[**other], &students[student])
+                kind != DoubtKind::SameName
+                    || !is_identified(&students[**other])
+                    || !is_identified(&students[student])
             };
             pairs.extend(earlier.iter().filter(is_doubtful).map(|other| (kind, [*other, student])));
             if earlier.len() < MAX_PAIRED {
@@ -212,7 +267,15 @@ fn pairs(disagreements: &[[usize; 2]], students: &[Student], owners: &[Option<us
             }
         }
     }
-    let mut seen = BTreeSet::new();
-    pairs.retain(|&(_, [one, other])| one != other && seen.insert([one.min(other), one.max(other)]));
+    seen.clear();
+    for pair in compared.iter().filter_map(owners_of) {
+        is_new(&mut seen, pair);
+    }
+    pairs.retain(|(_, pair)| is_new(&mut seen, *pair));
     pairs
+}
+
+/// Adds a pair to `seen`, in either order. Returns whether it is a new pair of two different students.
+fn is_new(seen: &mut BTreeSet<[usize; 2]>, [one, other]: [usize; 2]) -> bool {
+    one != other && seen.insert([one.min(other), one.max(other)])
 }

@@ -3,7 +3,7 @@
 use super::damaged::Line;
 use super::names::{differ_clearly, id_key, key};
 use super::students::Identity;
-use super::{Submission, excerpt};
+use super::{Submission, excerpt, gather};
 use crate::finder::Found;
 use crate::hand_in::{self, HandIn, Part};
 use serde::Serialize;
@@ -47,13 +47,13 @@ pub(super) fn extract(submissions: &mut Vec<Submission>, is_sheet: bool) -> Extr
         }
     }
     // Maps an input line number to the spreadsheet row that contains it.
-    let rows: BTreeMap<u32, usize> = lines.iter().filter_map(|it| Some((it.number, it.row?))).collect();
+    let rows: BTreeMap<u32, usize> = gather(lines.iter().filter_map(|it| Some((it.number, it.row?))));
     let mut incomplete = Vec::new();
     let mut disagreements = Vec::new();
     for hand_in in
         hand_in::assemble(lines.iter().filter_map(|it| Some((it.number, it.found.hand_in()?))).collect())
     {
-        let rows: BTreeSet<usize> = hand_in.lines.iter().filter_map(|line| rows.get(line).copied()).collect();
+        let rows: BTreeSet<usize> = gather(hand_in.lines.iter().filter_map(|line| rows.get(line).copied()));
         let part = hand_in.first().1;
         let is_own = |row: &usize| submissions[*row].identity.as_ref().is_some_and(|row| agrees(part, row));
         let mut own_rows: Vec<Option<usize>> = rows.iter().copied().filter(is_own).map(Some).collect();
@@ -118,6 +118,7 @@ fn submission(
         other_name: (key(&identity.name) != key(name)).then(|| name.clone()),
         source: excerpt(&identity.label()),
         identity: Some(identity),
+        sender: None,
         is_guessed: false,
         has_hand_in: true,
         is_hand_in: true,

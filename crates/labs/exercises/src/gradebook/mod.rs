@@ -23,6 +23,8 @@ mod columns;
 mod sheet;
 mod quotations;
 mod students;
+mod namesakes;
+mod id_formats;
 mod doubts;
 mod damaged;
 mod hand_ins;
@@ -140,6 +142,8 @@ pub struct SheetColumn {
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Submission {
     identity: Option<Identity>,
+    /// The sender of a chat's line.
+    sender: Option<chat::Sender>,
     /// Whether the owner was inferred from the layout.
     is_guessed: bool,
     /// Whether this is a hand-in, or contained one that was extracted.
@@ -147,7 +151,7 @@ struct Submission {
     is_hand_in: bool,
     /// Whether it is a hand-in that lacks some of its lines.
     is_incomplete: bool,
-    /// The name in a hand-in, if it differs from the name in its spreadsheet row.
+    /// The name in a hand-in or a chat's line, if it may differ from the name in `identity`.
     other_name: Option<String>,
     line: u32,
     /// An excerpt of the submission's text or, for a hand-in, the student's ID and name.
@@ -191,8 +195,11 @@ impl Gradebook {
         }
         let hand_ins::Extracted { lines, incomplete, disagreements } =
             hand_ins::extract(&mut submissions, is_sheet);
+        let answers: doubts::Answers = gather(options.answers.iter().map(|(key, is_one)| (&**key, *is_one)));
+        let namesakes = namesakes::separate(&mut submissions, is_sheet, &answers);
         let (mut students, mut owners) = students::group(&submissions);
-        let doubts = doubts::resolve(&submissions, &disagreements, options, &mut students, &mut owners);
+        let doubts =
+            doubts::resolve(&submissions, &disagreements, namesakes, &answers, &mut students, &mut owners);
         if students.len() > MAX_STUDENTS {
             return Err(Refusal::TooLarge);
         }
@@ -253,6 +260,13 @@ impl Gradebook {
     }
 }
 
+/// Like `collect`, which for each type of B-tree would add a sorting routine to the wasm.
+fn gather<T, C: Default + Extend<T>>(items: impl Iterator<Item = T>) -> C {
+    let mut collection = C::default();
+    collection.extend(items);
+    collection
+}
+
 fn excerpt(text: &str) -> String {
     let text = text.trim();
     text.char_indices()
@@ -295,7 +309,8 @@ fn submissions(text: &str, encoding: Encoding, options: &Options) -> (Reading, V
         .iter()
         .map(|name| Submission { identity: Some(identity(&names::tidy(name))), ..Submission::default() });
     let sent = lines.into_iter().map(|line| Submission {
-        identity: line.sender.as_deref().filter(|_| !line.may_be_quotation).map(identity),
+        identity: line.sender.as_ref().filter(|_| !line.may_be_quotation).map(|it| identity(&it.name)),
+        sender: line.sender,
         is_guessed: true,
         line: line.number,
         source: excerpt(line.text),

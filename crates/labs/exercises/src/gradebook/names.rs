@@ -41,6 +41,17 @@ fn is_letter(character: char) -> bool {
     character.is_alphabetic() || is_thai(character)
 }
 
+/// Whether a text has no letter and no digit, like an emoji.
+pub(super) fn is_symbols(text: &str) -> bool {
+    !text.contains(|it: char| is_letter(it) || it.is_numeric())
+}
+
+/// The name that has at least the first `length` of `words`, and ends before a word that is typical of messages.
+pub(super) fn extended(words: &[String], length: usize) -> String {
+    let more = words.iter().skip(length).take_while(|word| !is_message_word(word)).count();
+    words[..words.len().min(length + more)].join(" ")
+}
+
 /// A name with single spaces between its words.
 pub(super) fn tidy(name: &str) -> String {
     name.split_whitespace().collect::<Vec<_>>().join(" ")

@@ -33,6 +33,11 @@ impl Identity {
         if self.id == self.place { "" } else { &self.id }
     }
 
+    /// Keeps this identity apart from those with the same name and another `number`.
+    pub(super) fn distinguish(&mut self, number: usize) {
+        self.place = format!("{} ({number})", self.place);
+    }
+
     /// The lookup keys from the non-empty fields, most reliable first.
     fn keys(&self) -> impl Iterator<Item = Key> {
         let Identity { id, name, email, place } = self;

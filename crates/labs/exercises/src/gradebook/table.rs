@@ -1,6 +1,6 @@
 //! Builds the table of students and exercises, with its totals and the codes that do not count.
 
-use super::{BrokenHandIn, Doubt, Gradebook, excerpt};
+use super::{BrokenHandIn, Doubt, Gradebook, excerpt, gather};
 use crate::Verdict;
 use crate::finder::{Found, Kind};
 use incident::DrillId;
@@ -23,6 +23,8 @@ struct CatalogSet {
     exercises: Vec<String>,
     is_assigned: bool,
     is_self_reported: bool,
+    /// Whether the set stays out of the table even if no set is assigned.
+    is_excluded: bool,
 }
 
 impl Catalog {
@@ -39,7 +41,13 @@ impl Catalog {
 
     fn add(&mut self, name: &str, exercises: &[&str], is_assigned: bool, is_self_reported: bool) {
         let exercises = exercises.iter().map(|it| (*it).to_owned()).collect();
-        self.sets.push(CatalogSet { name: name.to_owned(), exercises, is_assigned, is_self_reported });
+        self.sets.push(CatalogSet {
+            name: name.to_owned(),
+            exercises,
+            is_assigned,
+            is_self_reported,
+            is_excluded: false,
+        });
     }
 }
 
@@ -277,7 +285,7 @@ impl Gradebook {
         table.doubts.clone_from(&self.doubts);
         table.broken_hand_ins.clone_from(&self.broken_hand_ins);
         let lines = guessed.into_iter().filter_map(|((student, _), line)| Some((student, line?)));
-        for (student, line) in lines.collect::<BTreeSet<_>>() {
+        for (student, line) in gather::<_, BTreeSet<(usize, u32)>>(lines) {
             table.students[student].guessed_lines.push(line);
         }
         for problem in &table.problems {
@@ -290,7 +298,7 @@ impl Gradebook {
                 .iter()
                 .filter_map(|name| Some((name, cells.remove(&(set.is_self_reported, name.as_str()))?)));
             let columns: Vec<_> = columns.filter(|(_, cells)| set.is_assigned || !cells.is_empty()).collect();
-            if has_assigned && !set.is_assigned {
+            if set.is_excluded || (has_assigned && !set.is_assigned) {
                 table.add_other_work(&columns);
             } else if !columns.is_empty() {
                 table.add_group(set, &columns);
@@ -316,7 +324,7 @@ impl Gradebook {
     fn unlisted(&self) -> usize {
         // Entries from the class list have line number 0.
         let entries = self.submissions.iter().zip(&self.owners).filter(|(it, _)| it.line == 0);
-        let listed: BTreeSet<_> = entries.filter_map(|(_, owner)| *owner).collect();
+        let listed: BTreeSet<usize> = gather(entries.filter_map(|(_, owner)| *owner));
         if listed.is_empty() { 0 } else { self.students.len() - listed.len() }
     }
 

@@ -1,5 +1,6 @@
 //! The class poll: its links, its answer codes, and counting Thai and English chats.
 
+use crate::gradebook::nicknames::{CHATS, class, sender_of};
 use exercises::class::{MAX_LINES, Poll, PollPage, PollResult};
 use machine::LinkFault;
 use std::collections::BTreeSet;
@@ -21,7 +22,7 @@ fn codes(poll: &Poll) -> Vec<String> {
 /// Counts a chat after replacing `{A}` and `{B}` with the codes of the first two choices.
 fn count(poll: &Poll, chat: &str) -> PollResult {
     let codes = codes(poll);
-    poll.result(&chat.replace("{A}", &codes[0]).replace("{B}", &codes[1]))
+    poll.result(&chat.replace("{A}", &codes[0]).replace("{B}", &codes[1]), &[])
 }
 
 fn names(result: &PollResult) -> [Vec<&str>; 2] {
@@ -68,6 +69,48 @@ fn each_senders_first_answer_counts_in_every_chat_format() {
 }
 
 #[test]
+fn an_emoji_alone_is_no_name_and_a_line_that_starts_like_another_can_be_counted() {
+    let poll = poll("abcd");
+    let [first, second, ..] = &codes(&poll)[..] else { panic!() };
+    let chat = format!(
+        "10:32 🌸 Malee 🌸 {first}\n10:32 🌸 Ploy {second}\n10:33 Nong มาลี {first}\n10:33 Nong แซม {second}\n10:34 Nong แซม {first}"
+    );
+    let result = poll.result(&chat, &[]);
+    assert_eq!((names(&result), result.ignored), ([vec!["🌸 Malee 🌸", "Nong"], vec!["🌸 Ploy"]], 2));
+    let listed: Vec<_> = result.similar.iter().map(|it| (it.line, &*it.sender, &*it.earlier)).collect();
+    assert_eq!(listed, [(4, "Nong แซม", "Nong มาลี")]);
+    let counted = poll.result(&chat, &["Nong แซม".to_owned()]);
+    assert_eq!(names(&counted), [["🌸 Malee 🌸", "Nong มาลี"], ["🌸 Ploy", "Nong แซม"]]);
+    assert_eq!((counted.ignored, counted.similar), (1, result.similar));
+}
+
+#[test]
+fn the_first_answer_under_each_name_in_a_generated_class_is_counted_or_listed() {
+    let poll = poll("abcd");
+    let codes = codes(&poll);
+    let mut listed = 0;
+    for (layout, seed) in CHATS.into_iter().flat_map(|layout| (0..20).map(move |seed| (layout, seed))) {
+        let choice = |index: usize| index % codes.len();
+        let (chat, messages) = class(seed, "", layout, |index, _| codes[choice(index)].clone());
+        let piles = |lines: u32, counted: &[String]| {
+            let start: Vec<&str> = chat.lines().take(lines as usize).collect();
+            poll.result(&start.join("\n"), counted).tally.piles
+        };
+        let similar = poll.result(&chat, &[]).similar;
+        listed += similar.len();
+        let counted: Vec<String> = similar.iter().map(|it| it.sender.clone()).collect();
+        let mut seen = BTreeSet::new();
+        for (index, message) in messages.iter().enumerate().filter(|(_, it)| seen.insert(&it.name)) {
+            let [before, after] = [message.lines.start, message.lines.end]
+                .map(|line| piles(line - 1, &counted)[choice(index)].names.len());
+            assert_eq!(after, before + 1, "message {index}\n{chat}");
+        }
+        assert!(similar.iter().all(|it| it.sender.contains(sender_of(&messages, it.line))), "{chat}");
+    }
+    assert!(listed > 50, "{listed}");
+}
+
+#[test]
 fn each_line_without_a_sender_counts_once() {
     let result = count(&poll("abcd"), "{A}\n{A}\nตอบ{B}ค่ะ\n{B} {A}");
     assert_eq!(names(&result), [["", ""], ["", ""]]);
@@ -96,7 +139,7 @@ fn an_earlier_poll_in_the_same_chat_does_not_count() {
 #[test]
 fn a_code_counts_only_for_its_question() {
     let other = open("count2.w..redrive.1.lifecycle.c.abcd");
-    let result = other.result(&codes(&poll("abcd"))[0]);
+    let result = other.result(&codes(&poll("abcd"))[0], &[]);
     assert_eq!((result.tally.strange, result.other_polls), (vec![1], vec![]));
 }
 
@@ -106,9 +149,9 @@ fn version_1_keeps_its_links_and_its_codes_count_in_a_new_poll() {
     let view = version_1.view();
     assert_eq!((view.ask_link, view.reveal_link, view.withholds), (format!("ask1.{QUESTION}"), None, false));
     assert_eq!(codes(&version_1)[0], "dlqa1.kfkk9t8");
-    assert_eq!(names(&poll("abcd").result("Ann: dlqa1.kfkk9t8"))[0], ["Ann"]);
+    assert_eq!(names(&poll("abcd").result("Ann: dlqa1.kfkk9t8", &[]))[0], ["Ann"]);
     let chat = format!("Ann: {}\nAnn: {}", codes(&version_1)[0], codes(&version_1)[1]);
-    let result = version_1.result(&chat);
+    let result = version_1.result(&chat, &[]);
     assert_eq!(names(&result)[0], ["Ann"]);
     assert_eq!(names(&result).concat(), ["Ann"], "only the first answer counts");
 }

@@ -20,7 +20,7 @@ const NAMES: [&str; 10] = [
     "José García",
 ];
 
-fn answered(text: &str, answers: &[(String, bool)]) -> Table {
+pub(super) fn answered(text: &str, answers: &[(String, bool)]) -> Table {
     let course = course();
     let options = Options { answers: answers.to_vec(), ..Options::default() };
     course.replay(text.as_bytes(), &options).grade(&course.catalog(false))

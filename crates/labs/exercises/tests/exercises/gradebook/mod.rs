@@ -6,6 +6,8 @@ mod forms;
 mod generator;
 mod hand_ins;
 mod judge;
+pub(crate) mod nicknames;
+mod similar_names;
 
 use exercises::gradebook::{Encoding, Gradebook, MAX_BYTES, Mark, Options, Refusal, Role, Table};
 use exercises::{Code, Submission, Verdict, roster};
