@@ -54,7 +54,7 @@ test("the course's way: READY to QUARANTINED to REDRIVEN to SUCCEEDED, with tota
   const thai = new Lab(lab.page, 'th');
   await expect(thai.answer).toContainText(thai.text.answer.moved.SUCCEEDED);
   await thai.expectVerdicts('final', finalGates, Array(5).fill('passed'));
-  await expect(thai.counter('total')).toHaveText('4');
+  await expect(thai.counter('total')).toHaveText('4 ครั้ง');
 });
 
 const stops: [HoldReason, number, (lab: Lab) => Promise<void>, string?][] = [

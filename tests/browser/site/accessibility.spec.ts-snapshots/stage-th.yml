@@ -2,8 +2,8 @@
   - paragraph: /฿0 ยอดที่ถูกตัด \(ออ⁠เด⁠อร์ ฿\d+\)/
   - term: รับในรอบนี้
   - definition: 3 จาก 3
-  - term: รับรวม (ครั้ง)
-  - definition: "3"
+  - term: รับมาแล้ว
+  - definition: 3 ครั้ง
   - term: Redrive แล้ว
   - definition: 0 จาก 1
   - 'group "แผนภาพสถานะ ข้อความอยู่ที่ HELD: ถูก gate ปฏิเสธ"':

@@ -1,3 +1,3 @@
 - region "คำบรรยาย":
-  - paragraph: /ข้อความ video-review-\d+ อยู่ที่ HELD \(ถูก gate ปฏิเสธ\) รับในรอบนี้ 3 จาก 3 ครั้ง รับรวม 3 ครั้ง redrive แล้ว 0 จาก 1 ครั้ง อายุ \d+ จาก \d+ tick หมดอายุแล้ว operation ID ตรงกับ ID เดิม และ body ตรงกับ body เดิม consumer อ่าน v2 ได้ ครั้งก่อนไม่เกิด side effect การ redrive ได้รับอนุมัติแล้ว และแจ้งว่าแก้ต้นเหตุแล้ว/
+  - paragraph: /ข้อความ video-review-\d+ อยู่ที่ HELD \(ถูก gate ปฏิเสธ\) รับในรอบนี้ 3 จาก 3 ครั้ง รับมาแล้ว 3 ครั้ง redrive แล้ว 0 จาก 1 ครั้ง อายุ \d+ จาก \d+ tick หมดอายุแล้ว operation ID ตรงกับ ID เดิม และ body ตรงกับ body เดิม consumer อ่าน v2 ได้ ครั้งก่อนไม่เกิด side effect การ redrive ได้รับอนุมัติแล้ว และแจ้งว่าแก้ต้นเหตุแล้ว/
   - paragraph: "Gate ก่อน redrive: 1 อยู่ใน DLQ ผ่าน, 2 การอนุมัติ ผ่าน, 3 แก้ต้นเหตุ ผ่าน, 4 Side effect ผ่าน, 5 อายุ ปฏิเสธ, 6 Operation ID ยังไม่ถึง, 7 เนื้อหา ยังไม่ถึง, 8 โควตา redrive ยังไม่ถึง"

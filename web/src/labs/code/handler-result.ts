@@ -24,7 +24,9 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
   const { violation, variant, money, steps } = run;
   const cause = causeOf(run, words);
   const label = ({ violation, faults, steps }: HandlerCounterexample) =>
-    `${handler.violations[violation].name}: ${faults.map((fault) => faultName(fault, steps, words)).join(' + ') || handler.noFault}`;
+    faults.length === 0
+      ? handler.noFault(violation === 'lost' ? handler.unpaid : handler.violations[violation].name)
+      : `${handler.violations[violation].name}: ${faults.map((fault) => faultName(fault, steps, words)).join(' + ')}`;
   // The verdict already says this, unless the runs fail in different ways.
   const { name, meaning } = handler.violations[violation];
   const isOnlyKind = runs.every((other) => other.violation === violation);

@@ -278,7 +278,8 @@ export const words = {
     agent: 'Agent',
     violations: handler.violations,
     ackTimedOut: 'the ack timed out but took effect',
-    noFault: handler.no_fault,
+    noFault: (name: string) => `${name}, even without a fault`,
+    unpaid: 'The customer is not paid',
     fault: (name: string) => `Fault: ${name}`,
     faults: handler.faults,
     events: {

@@ -267,7 +267,8 @@ export const words: CodeWords = {
     agent: 'Agent',
     violations: handler.violations,
     ackTimedOut: 'การ ack เกิด timeout แต่ broker ลบข้อความไปแล้ว',
-    noFault: handler.no_fault,
+    noFault: (name) => `${name} แม้ระบบปกติ`,
+    unpaid: 'ลูกค้าไม่ได้เงิน',
     fault: (name) => `เหตุขัดข้อง: ${name}`,
     faults: handler.faults,
     events: {

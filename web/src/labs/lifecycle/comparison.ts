@@ -28,7 +28,7 @@ function rows(text: ToolsText): [name: string, value: (view: View) => string][] 
   return [
     [record.state, ({ record }) => codeOf(record)],
     [counters.cycle, ({ record, policy }) => counters.of(record.receives_this_cycle, policy.receive_budget)],
-    [counters.total, ({ record }) => String(record.total_receives)],
+    [counters.total, ({ record }) => counters.times(record.total_receives)],
     [counters.redrives, ({ record, policy }) => counters.of(record.redrives, policy.redrive_budget)],
     [record.age, (view) => record.ageOf(view.record.age, view.policy.ttl)],
     [record.operationId, (view) => view.record.operation_id],

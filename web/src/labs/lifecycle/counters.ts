@@ -32,7 +32,7 @@ export const counterStyles = css`
 export function counters({ view: { record, policy } }: LabScreen, { counters: names }: Text, ahead = 0): TemplateResult {
   const all = [
     [names.cycle, names.of(record.receives_this_cycle - ahead, policy.receive_budget)],
-    [names.total, String(record.total_receives - ahead)],
+    [names.total, names.times(record.total_receives - ahead)],
     [names.redrives, names.of(record.redrives, policy.redrive_budget)],
   ];
   return html`<dl class="counters" aria-label=${names.title}>${all.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;

@@ -64,6 +64,7 @@ export const en = {
     total: 'Total receives',
     redrives: 'Redrives',
     of: (count: number, budget: number) => `${count} of ${budget}`,
+    times: (count: number) => `${count}`,
   },
   moves: {
     receive_once: 'Receive',

@@ -93,7 +93,7 @@ export const words: ToolsWords = {
   twin: {
     where: (id: string, state: string, note: string) => `ข้อความ ${id} อยู่ที่ ${state} (${note})`,
     counted: (cycle: number, budget: number, total: number, redrives: number, allowed: number) =>
-      `รับในรอบนี้ ${cycle} จาก ${budget} ครั้ง รับรวม ${total} ครั้ง redrive แล้ว ${redrives} จาก ${allowed} ครั้ง`,
+      `รับในรอบนี้ ${cycle} จาก ${budget} ครั้ง รับมาแล้ว ${total} ครั้ง redrive แล้ว ${redrives} จาก ${allowed} ครั้ง`,
     age: (age: number, ttl: number, alive: boolean) => `อายุ ${age} จาก ${ttl} tick ${alive ? 'ยังไม่หมดอายุ' : 'หมดอายุแล้ว'}`,
     identity: (id: boolean, body: boolean) =>
       `operation ID ${id ? 'ตรงกับ ID เดิม' : 'ไม่ตรงกับ ID เดิม'} และ body ${body ? 'ตรงกับ body เดิม' : 'ไม่ตรงกับ body เดิม'}`,

@@ -83,7 +83,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
     redrive: 'The customer no longer needed it.',
     gated: '[#gate:Gate] 5 refuses: the order has expired.',
     takeaway: [
-      'A request can expire; a record of money that has moved cannot.',
+      'This order is a request, so it can expire. A record of money that has moved cannot.',
       'Count a request’s age from its creation, not from the [#redrive:redrive].',
     ],
   },
