@@ -95,7 +95,8 @@ fn periodic(to: &mut Declarations) {
         _ => None,
     });
     to.names("periodic", "Scene", scenes.clone().map(|scene| scene.name));
-    to.names("periodic", "TwinName", scenes.flat_map(|scene| scene.twins).map(|twin| twin.name));
+    let twins = scenes.flat_map(|scene| scene.twins).map(|twin| twin.name);
+    to.names("periodic", "TwinName", twins.chain([periodic::UNFIXED]));
     to.names("periodic", "Parameter", periodic::PARAMETERS.iter().map(|parameter| parameter.code()));
     to.names("periodic", "Choice", choices.flatten().copied());
     to.add::<periodic::Catalogue>();

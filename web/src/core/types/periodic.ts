@@ -224,7 +224,17 @@ export type Timings = {
   renewals: Array<Renewals>;
 };
 
-export type TwinName = 'leader' | 'idempotent' | 'fenced' | 'awake' | 'doubts-in-time' | 'died-sooner' | 'queue' | 'overlap' | 'jitter';
+export type TwinName =
+  | 'leader'
+  | 'idempotent'
+  | 'fenced'
+  | 'awake'
+  | 'doubts-in-time'
+  | 'died-sooner'
+  | 'queue'
+  | 'overlap'
+  | 'jitter'
+  | 'unfixed';
 
 /** The unit of a setting's value. */
 export type Unit = 'count' | 'seconds' | { choice: Array<Choice> };

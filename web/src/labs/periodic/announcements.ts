@@ -3,7 +3,7 @@ import type { PeriodicView } from '../../core/types/periodic.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { isOneJob, sentence } from './day-events.ts';
 import type { DaySession } from './day-session.ts';
-import { figuresWords } from './figures.ts';
+import { figuresWords, isHarmful } from './figures.ts';
 import { isGuided } from './lessons.ts';
 import { clock, type Units } from './units.ts';
 import type { PeriodicText } from './words.en.ts';
@@ -28,7 +28,7 @@ export function dayResult(
   if (!own) return said('', '');
   const { counts } = own.day;
   if (step === undefined || !isGuided(scene)) {
-    const isHarmless = counts.effects_again + counts.missed + counts.without_effect === 0;
+    const isHarmless = !isHarmful(counts);
     const last = own.turns.at(-1);
     const fault = last ? `${clock(last.at)} ${words.turn[last.fault]((last.replica ?? 0) + 1, units.time(last.seconds ?? 0))} ` : '';
     const totals = isHarmless && counts.doubled === 0 ? words.quiet : words.cameTo(figuresWords(own, words, units));

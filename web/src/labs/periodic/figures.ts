@@ -21,12 +21,16 @@ function telling({ worlds }: PeriodicView): Figure[] {
   return worlds.some(({ day }) => day.counts.most_at_once > 1) || found.length === 0 ? [...found, 'most_at_once'] : found;
 }
 
+/** Whether a customer got an invoice twice, or not at all. */
+export const isHarmful = ({ effects_again, missed, without_effect }: Counts): boolean => effects_again + missed + without_effect > 0;
+
 /** The same figures for each world, so that they can be held against each other. */
 export function figuresLine(view: PeriodicView, world: WorldView, words: PeriodicText, units: Units): TemplateResult {
+  const tone = isHarmful(world.day.counts) ? 'changed' : 'harmless';
   return html`<ul class="figures">
     ${telling(view).map((figure) => {
       const isTrouble = figure !== 'most_at_once' && world.day.counts[figure] > 0;
-      return html`<li>${words.short[figure]}: <strong class=${isTrouble ? 'changed' : ''}>${say(figure, world, units)}</strong></li>`;
+      return html`<li>${words.short[figure]}: <strong class=${isTrouble ? tone : ''}>${say(figure, world, units)}</strong></li>`;
     })}
   </ul>`;
 }

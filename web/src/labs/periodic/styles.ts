@@ -175,6 +175,9 @@ const own = css`
     background: var(--strong);
     color: var(--on-strong);
   }
+  .figures .harmless {
+    color: color-mix(in srgb, var(--aside) 70%, var(--ink));
+  }
   :is(.figures, .legend) {
     display: flex;
     flex-wrap: wrap;

@@ -196,6 +196,7 @@ export const words = {
     queue: 'Overrun policy: Queue',
     overlap: 'Overrun policy: Overlap',
     jitter: 'With up to 5 minutes of jitter',
+    unfixed: 'Without the fix',
   } satisfies Record<TwinName, string>,
   day: '24-hour comparison',
   move: 'Visible time range',

@@ -173,6 +173,7 @@ export const words: PeriodicText = {
     queue: 'Overrun policy: เข้าคิว',
     overlap: 'Overrun policy: รันซ้อน',
     jitter: 'เมื่อมี jitter ไม่เกิน 5 นาที',
+    unfixed: 'เมื่อยังไม่แก้',
   },
   day: 'เปรียบเทียบตลอด 24 ชั่วโมง',
   move: 'ช่วงเวลาที่ขยายดู',

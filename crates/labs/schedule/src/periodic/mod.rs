@@ -34,7 +34,7 @@ pub use day::{Counts, DAY, Day, Effect, Kind, Lead, Missed, Run, Why};
 pub use intervention::{Fault, Intervention, MAX_INTERVENTIONS, Refusal};
 pub use lab::{Periodic, Setting};
 pub use link_codec::{Link, Session};
-pub use scenario::World;
+pub use scenario::{UNFIXED, World};
 pub use scene::{SCENES, Scene, Twin};
 pub use settings::{PARAMETERS, Parameter, Problem, SettingFault, Settings, Unit};
 pub use timings::{Renewals, Timings};

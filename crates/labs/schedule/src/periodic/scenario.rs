@@ -2,6 +2,7 @@
 
 use super::intervention::{Fault, Intervention, Refusal, allows};
 use super::lab::{Periodic, Setting};
+use super::link_codec::Session;
 use super::scene::{SCENES, Scene};
 use super::settings::{Parameter, Settings};
 use machine::Scenario;
@@ -23,6 +24,26 @@ impl World {
         // The link cannot get too long, because the number of interventions is capped.
         self.lab.setting.clone().link(self.turns.clone()).unwrap_or_default()
     }
+}
+
+/// The name of the comparison day that lacks the fixes which the main day has.
+pub const UNFIXED: &str = "unfixed";
+
+/// The main day, and the days that differ from it. A twin whose fix the main day already has gives way to the day without it.
+pub(super) fn compared(session: &Session) -> Vec<World> {
+    let (own, turns) = (&session.lab().setting, session.state());
+    let mut worlds = session.worlds();
+    worlds.retain(|it| it.name.is_none() || it.lab.setting != *own || it.turns != *turns);
+    let preset = own.scene.setting().settings;
+    let settings = (own.scene.twins.iter().filter_map(|twin| twin.set))
+        .filter(|&(parameter, value)| own.settings.get(parameter) == value)
+        .fold(own.settings, |settings, (parameter, _)| settings.with(parameter, preset.get(parameter)));
+    if settings != own.settings && settings.check().is_ok() {
+        let lab = Periodic::new(Setting { settings, ..own.clone() });
+        let turns = lab.kept(turns);
+        worlds.insert(1, lab.world(Some(UNFIXED), turns));
+    }
+    worlds
 }
 
 impl Scenario for Periodic {

@@ -4,7 +4,7 @@ use super::day::Day;
 use super::intervention::{Fault, Intervention};
 use super::lab::Periodic;
 use super::link_codec::Session;
-use super::scenario::World;
+use super::scenario::{World, compared};
 use super::scene::SCENES;
 use super::settings::{PARAMETERS, Parameter, Settings, Unit};
 use super::timings::Timings;
@@ -152,7 +152,7 @@ impl Views for Session {
             scene: own.scene.name,
             seed: own.seed,
             settings: SetView::of(&own.settings, PARAMETERS.iter().copied()),
-            worlds: self.worlds().into_iter().map(world).collect(),
+            worlds: compared(self).into_iter().map(world).collect(),
             turns: self.lab().actions(self.state()).iter().map(InterventionView::from).collect(),
             can_go: [!self.state().is_empty(), !self.history().ahead().is_empty()],
         }

@@ -5,7 +5,7 @@ use machine::{LinkFault, Machine as _};
 use proptest::prelude::{Just, Strategy, any, prop, prop_assert, prop_assert_eq, prop_oneof, proptest};
 use schedule::periodic::{
     Counts, DAY, Day, Effect, Fault, Intervention, Kind, Link, MAX_INTERVENTIONS, PARAMETERS, Parameter,
-    Periodic, Problem, Refusal, SCENES, Scene, Session, Settings, Views as _, Why,
+    Periodic, Problem, Refusal, SCENES, Scene, Session, Settings, Views as _, Why, WorldView,
 };
 use serde::{Deserialize, Serialize};
 
@@ -259,6 +259,27 @@ fn each_twin_changes_one_input_and_gets_a_different_result() {
             let differences = twin.changed.len() + usize::from(twin.turns != worlds[0].turns);
             assert_eq!(differences, 1, "{} {:?}", scene.name, twin.name);
             assert_ne!(twin.digest, worlds[0].digest, "{} {:?}", scene.name, twin.name);
+        }
+    }
+}
+
+#[test]
+fn a_day_that_has_a_twins_fix_is_compared_with_the_day_without_it() {
+    for scene in SCENES {
+        for (parameter, value) in scene.twins.iter().filter_map(|twin| twin.set) {
+            let mut session = Session::new(Periodic::default());
+            session.begin(scene);
+            let before = session.view().worlds.remove(0);
+            session.set(parameter, value).unwrap();
+            let worlds = session.view().worlds;
+            assert_eq!(
+                (worlds[1].name, &worlds[1].digest),
+                (Some("unfixed"), &before.digest),
+                "{}",
+                scene.name
+            );
+            let is_main = |it: &&WorldView| it.changed.is_empty() && it.turns == worlds[0].turns;
+            assert_eq!(worlds.iter().filter(is_main).count(), 1, "{}", scene.name);
         }
     }
 }
