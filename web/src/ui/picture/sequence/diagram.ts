@@ -8,7 +8,7 @@ import type { Player } from '../player.ts';
 import { Columns } from './columns.ts';
 import { Frame } from './frame.ts';
 import { layOut, type PlacedStep, type Span, spansOf } from './layout.ts';
-import { isEvent, isMissing, type Sequence, type SequenceActor, type SequenceStep, thingsOf } from './model.ts';
+import { isMissing, isResult, type Sequence, type SequenceActor, type SequenceStep, thingsOf } from './model.ts';
 import { scrollToMarked } from './scroll.ts';
 import { thing } from './things.ts';
 
@@ -75,9 +75,9 @@ const span = ({ kind, top, end, actor, left = 0 }: Span, columns: Columns): Temp
   html`<i class="seq-${kind}" ?data-instant=${top === end} ?data-beside=${actor && columns.actor(actor).isProcess}
     .style=${`grid-row: ${top} / ${end}; --x: ${actor ? columns.x(actor) : 0}; --left: ${left}`}></i>`;
 
-/** What a long run scrolls to: its last button, or the latest step. A finished run ends on its last event, not on what follows it. */
+/** What a long run scrolls to: its last button, or the latest step. A finished run ends on its result, not on an ack that follows it. */
 const markedOf = (shown: PlacedStep[], isFinished: boolean): PlacedStep | undefined =>
-  shown.findLast(({ step }) => step.control) ?? (isFinished ? shown.findLast(({ step }) => isEvent(step)) : undefined) ?? shown.at(-1);
+  shown.findLast(({ step }) => step.control) ?? (isFinished ? shown.findLast(({ step }) => isResult(step)) : undefined) ?? shown.at(-1);
 
 /** With `isCurrent`, the page keeps the picture in view. Without a player, the whole run is drawn. */
 export function sequenceDiagram(sequence: Sequence, text: Text, isCurrent = false, player?: Playhead): TemplateResult {

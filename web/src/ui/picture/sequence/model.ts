@@ -76,6 +76,10 @@ export const isMissing = (step: SequenceStep): boolean => thingsOf(step).some(({
 /** Whether something goes wrong here, or is prevented. */
 export const isEvent = (step: SequenceStep): boolean => Boolean(step.tone ?? step.fault ?? thingsOf(step).find(({ tone }) => tone));
 
+/** An event, or a step that leaves something which a headline counts. */
+export const isResult = (step: SequenceStep): boolean =>
+  isEvent(step) || thingsOf(step).some(({ kind }) => kind === 'coin' || kind === 'parcel' || kind === 'message');
+
 /** For a player. It slows down at an event. */
 export const sequenceDurations = (rows: readonly SequenceRow[]): number[] =>
   sequenceSteps(rows).map((step) => MILLISECONDS[isEvent(step) ? 'event' : 'step']);
