@@ -1,6 +1,8 @@
 // Every lab's decisions, and the test that runs each option of one.
 import { readdirSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { pageFile } from '../../web/src/core/manifest.ts';
+import { path } from '../../web/src/site/path.ts';
 import type { Decision } from '../../web/src/ui/decision/table.ts';
 import { expect, turnTo, whole } from './lab.ts';
 
@@ -10,6 +12,15 @@ const tables = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter
 export const allDecisions: Decision[] = (await Promise.all(tables.map((file) => import(new URL(file, source).href)))).flatMap(
   (table: { decisions: Decision[] }) => table.decisions,
 );
+
+/** The course's stops that have a decision, except the flow lab's. */
+export const decisionStops = Object.values(path)
+  .flat()
+  .filter(({ page, decisions }) => decisions && page !== 'flow')
+  .map(({ id, page, entries }) => ({
+    id,
+    address: (language: string) => `./${pageFile(page)}?lang=${language}${entries ? `#${entries[0]}` : ''}`,
+  }));
 
 /** What one run must show, in English. */
 export interface Shown {
@@ -81,4 +92,20 @@ export async function expectOptions(page: Page, decision: Decision, runs: Record
     await turnTo(page, options[option] as string);
     await expectShown(option);
   }
+}
+
+/** The decision whose question is open, once the failure has been caused. */
+export async function askedDecision(page: Page): Promise<Decision> {
+  await causeFailure(page);
+  const asked = await page.locator('[data-decision]').getAttribute('data-decision');
+  return allDecisions.find(({ id }) => id === asked) as Decision;
+}
+
+/** Chooses the right option of the stop on screen, and of its follow-up. Only then is its Experiment offered. */
+export async function solve(page: Page): Promise<void> {
+  const { right, followUp } = await askedDecision(page);
+  await choose(page, right);
+  if (!followUp) return;
+  await page.locator('[data-forward]').press('Enter');
+  await solve(page);
 }

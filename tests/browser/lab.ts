@@ -80,8 +80,13 @@ export async function openLabMenu(place: Pick<Locator, 'locator'>): Promise<void
   for (const more of await place.locator('.lab-bar:not(:has(:popover-open)) [data-action=more]').all()) await more.press('Enter');
 }
 
-/** Opens every closed Experiment disclosure. */
+/** Opens every closed Experiment disclosure. An unsolved stop offers none, so there it fails. */
 export async function openExperiment(page: Page | Frame): Promise<void> {
+  await openOfferedExperiment(page);
+  expect(await page.locator('details.experiment[data-linked]:not([open])').count(), 'an Experiment that waits for the answer').toBe(0);
+}
+
+export async function openOfferedExperiment(page: Page | Frame): Promise<void> {
   const closed = page.locator('details.experiment:not([open], [data-linked]) > summary, [data-action=experiment][aria-expanded=false]');
   // A fold inside another is rendered once that has opened.
   for (; (await closed.count()) > 0; await whole(page)) await closed.first().click();

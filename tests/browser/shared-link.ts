@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import type { Step } from '../../web/src/ui/lab.ts';
 import { type Language, texts } from '../../web/src/ui/text/language.ts';
-import { expect, openExperiment, whole } from './lab.ts';
+import { expect, openOfferedExperiment, whole } from './lab.ts';
 
 declare const steps: Step[];
 
@@ -25,7 +25,8 @@ export async function expectShared(page: Page, language: Language = 'en'): Promi
   await recipient.addInitScript(recordSteps);
   await recipient.goto(url);
   // An open Experiment can add playback buttons.
-  if (await page.locator('details.experiment[open]').first().isVisible()) await whole(recipient).then(() => openExperiment(recipient));
+  if (await page.locator('details.experiment[open]').first().isVisible())
+    await whole(recipient).then(() => openOfferedExperiment(recipient));
   await expect(outcome(recipient)).toHaveText(await outcome(page).allTextContents());
   await expect(recipient).toHaveURL(url);
   const reported = await recipient.evaluate(() => steps);

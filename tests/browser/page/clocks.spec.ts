@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { lostEdits } from '../../../web/src/labs/clocks/decisions.ts';
 import { en } from '../../../web/src/ui/text/en.ts';
-import { expectOptions } from '../decision.ts';
+import { expectOptions, solve } from '../decision.ts';
 import { expect, moving, openExperiment, testOf, turnTo } from '../lab.ts';
 import { expectShared } from '../shared-link.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
@@ -32,6 +32,7 @@ const under = (page: Page, policy: keyof typeof words.policy, { policies, policy
 const forward = (page: Page) => page.locator('[data-forward]');
 
 const changeClock = async (page: Page) => {
+  await solve(page);
   await openExperiment(page);
   await page.getByRole('button', { name: words.slider }).click();
 };
@@ -86,6 +87,8 @@ test('each of the two causes loses one edit', async ({ page, opened }) => {
 
 test('a run of the decision can be shown and shared step by step', async ({ page, opened }) => {
   await opened(lostEdits.failure);
+  await solve(page);
+  await page.locator('[data-action=undo]').click();
   await openExperiment(page);
   await page.getByRole('button', { name: words.edits.stepByStep }).click();
   await expect(page.getByRole('region', { name: words.picture })).toContainText(`${words.gone}: ฿20 and ฿40`);
@@ -153,8 +156,10 @@ test.describe('with motion', () => {
   test.use(moving);
 
   test('a slow clock silently loses a write, and both servers can be operated by hand', async ({ page, opened }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await opened();
     await changeClock(page);
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
     await page.getByRole('slider', { name: words.slider }).fill('-2');
     await press(page, words.send('B', '฿20'));
     await expect(told(page)).toContainText(words.why.newest_lost);

@@ -4,7 +4,7 @@ import { en as text } from '../../../web/src/ui/text/en.ts';
 import { faults } from '../axe.ts';
 import { words as decided } from '../../../web/src/labs/delivery/decision/words.en.ts';
 import { crash } from '../../../web/src/labs/delivery/decisions.ts';
-import { causeFailure, choose, expectOptions } from '../decision.ts';
+import { causeFailure, choose, expectOptions, solve } from '../decision.ts';
 import { expect, firsts, moving, openExperiment, testOf, turnTo } from '../lab.ts';
 import { expectShared } from '../shared-link.ts';
 import { expectStopFits } from '../stop-window.ts';
@@ -124,7 +124,10 @@ test.describe('with motion', () => {
 
   test('one press: the same crash pays twice in one order and never in the other, and an idempotent consumer pays once', async ({ page, context, opened }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await opened();
+    await solve(page);
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
     await openExperiment(page);
     await press(page, words.compare);
     const [twice, never] = [lane(page, 'at-least-once'), lane(page, 'at-most-once')];

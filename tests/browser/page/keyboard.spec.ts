@@ -2,7 +2,7 @@
 import { pageFile } from '../../../web/src/core/manifest.ts';
 import { path } from '../../../web/src/site/path.ts';
 import { words } from '../../../web/src/site/text/header.en.ts';
-import { allDecisions, choose } from '../decision.ts';
+import { solve } from '../decision.ts';
 import { embed } from '../embedded-view.ts';
 import { expect, test, whole } from '../lab.ts';
 import { windows } from '../stop-window.ts';
@@ -31,8 +31,7 @@ test('the first Tab stop of every kind of page skips to its content, and leaves 
 });
 
 for (const stop of Object.values(path).flat()) {
-  const decision = allDecisions.find(({ id }) => id === stop.decisions?.[0]);
-  if (!decision) continue;
+  if (!stop.decisions) continue;
 
   test(`closing Experiment in ${stop.id} returns the focus to its button`, async ({ page }) => {
     const button = page.locator('[data-action=experiment]');
@@ -44,8 +43,8 @@ for (const stop of Object.values(path).flat()) {
     };
     await page.setViewportSize(windows.laptop);
     await open(page, `${pageFile(stop.page)}${stop.entries ? `#${stop.entries[0]}` : ''}`);
+    await solve(page);
     await openAndClose();
-    await choose(page, decision.right);
     await page.setViewportSize(windows.phone);
     // The panel takes the focus again when it leaves the column, which is a frame after the resize.
     await expect(page.locator('dlq-panel')).not.toHaveAttribute('column');
@@ -55,6 +54,7 @@ for (const stop of Object.values(path).flat()) {
 
 test('an embedded lab returns the focus too', async ({ page }) => {
   const frame = await embed(page, 'element', { lab: 'refund' });
+  for (const control of ['[data-cause="2"]', '[data-option=keyed]']) await frame.locator(control).press('Enter');
   await frame.locator('[data-opens=experiment]').press('Enter');
   await whole(frame);
   await frame.locator('.experiment > summary').press('Enter');

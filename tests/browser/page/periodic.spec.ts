@@ -7,7 +7,7 @@ import { frozenLeader, replicas } from '../../../web/src/labs/periodic/decisions
 import { type GuidedScene, isGuided } from '../../../web/src/labs/periodic/lessons.ts';
 import { lettersOf } from '../../../web/src/labs/periodic/sight.ts';
 import { en } from '../../../web/src/ui/text/en.ts';
-import { causeFailure, choose as chooseOption, expectOptions } from '../decision.ts';
+import { causeFailure, choose as chooseOption, expectOptions, solve } from '../decision.ts';
 import { expect, openExperiment, testOf, turnTo } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { periodicTexts } from '../words.ts';
@@ -110,8 +110,21 @@ test('an idempotent job removes the duplicate that fencing lets through', async 
   await expect(page.locator('.headline .figure')).toHaveText('0');
 });
 
+test('Experiment compares a fix with the same day without it, and only harm is red', async ({ page, opened }) => {
+  const rows = page.locator('.world');
+  await opened(frozenLeader.options['fenced']);
+  await openExperiment(page);
+  await expect(rows.locator('h3')).toHaveText(['A Current settings', 'B Without the fix', 'C With an idempotent job', 'D Without the pause']);
+  await expect(rows.getByText('duplicate invoices')).toHaveText([0, 1, 0, 0].map((count) => `duplicate invoices: ${count}`));
+  await expect(rows.filter({ has: page.locator('.changed') }).locator('.badge')).toHaveText(['B']);
+  await turnTo(page, 'retried');
+  await page.locator('[data-forward]').click();
+  await expect(rows.locator('h3')).toHaveText(['A Current settings', 'B Without the fix', 'C Crash before the side effect']);
+});
+
 test('a switch under Experiment keeps the focus when its change leaves the decision', async ({ page, opened }) => {
   await opened();
+  await solve(page);
   await openExperiment(page);
   const idempotent = page.getByRole('switch', { name: words.switches.idempotent });
   await idempotent.press('Space');
@@ -195,6 +208,7 @@ test('every scene has its days, each with its picture; by keyboard alone one com
     });
   });
   await opened();
+  await solve(page);
   await openExperiment(page);
   await test.step('the days are those that there are natively, and none is wider than a screen', async () => {
     const vectors = JSON.parse(readFileSync(fileURLToPath(new URL('../../vectors/periodic.json', import.meta.url)), 'utf8')) as { link: string; digest: string }[];
@@ -283,9 +297,9 @@ test('a replica dies when one says so, settings are one’s own within their bou
     // Ten minutes from 11:58 on: what is pressed there is the time of the next fault.
     await picture.click({ position: { x: width / 2, y: 10 } });
     await expect(page.getByRole('textbox', { name: words.when })).toHaveValue(/^12:0(2:5\d|3:0\d)$/);
-    // The jitter of the twin, set by hand: the days are then the same.
+    // The jitter of the twin, set by hand: the day is then compared with the one without it.
     await enter(page.getByRole('textbox', { name: words.parameters.jitter }), '300');
-    await expect(cells(page, 'most_at_once')).toHaveText(['6', '6']);
+    await expect(cells(page, 'most_at_once')).toHaveText(['6', '10']);
   });
   await test.step('a setting that cannot be is refused with its bounds, and what was typed stays', async () => {
     await turnTo(page, '1.periodic.');

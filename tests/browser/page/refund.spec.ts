@@ -6,7 +6,7 @@ import { words } from '../../../web/src/labs/refund/words.en.ts';
 import { words as thaiSource } from '../../../web/src/labs/refund/words.th.ts';
 import { words as navigation } from '../../../web/src/site/text/navigation.en.ts';
 import { coreModule } from '../core-module.ts';
-import { causeFailure, choose, expectOptions } from '../decision.ts';
+import { causeFailure, choose, expectOptions, solve } from '../decision.ts';
 import { expect, openExperiment, speak, testOf, whole } from '../lab.ts';
 import { displayed } from '../words.ts';
 
@@ -111,6 +111,7 @@ test('without a key, the right place to hold the call links to the main lab', as
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
   const link = page.getByRole('link', { name: words.hold });
   await opened();
+  await solve(page);
   await openExperiment(page);
   for (const moment of moments) {
     await press(words.options[moment]);

@@ -4,7 +4,7 @@ import type { VariantName } from '../../../web/src/core/types/timers.ts';
 import { lostTimers } from '../../../web/src/labs/timers/decisions.ts';
 import { stages } from '../../../web/src/labs/timers/walkthrough.ts';
 import { texts } from '../../../web/src/ui/text/language.ts';
-import { choose as chooseOption, expectOptions } from '../decision.ts';
+import { choose as chooseOption, expectOptions, solve } from '../decision.ts';
 import { expect, moving, openExperiment, pressOneOfEach, speak, testOf, turnTo } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { timersTexts } from '../words.ts';
@@ -161,6 +161,7 @@ test.describe('with motion', () => {
 
 test('by keyboard: the chapter’s query leaves a timer silent when its worker dies, and the mended one rings it; the matrix plays each end', async ({ page, opened }) => {
   await opened();
+  await solve(page);
   await openExperiment(page);
   const one = words.worker(1);
   const enter = (name: string) => page.locator('.main, dlq-panel').getByRole('button', { name, exact: true }).press('Enter');
@@ -208,6 +209,7 @@ test('by keyboard: the chapter’s query leaves a timer silent when its worker d
 
 test('what a claim costs follows the backlog, and timers ring by the million in the page', async ({ page, opened }) => {
   await opened();
+  await solve(page);
   await openExperiment(page);
   await test.step('what is no number is said to be none', async () => {
     const { cost } = words;

@@ -5,7 +5,7 @@ import { words as own } from '../../../web/src/labs/delivery/two-workers/words.e
 import { withoutMarks } from '../../../web/src/ui/picture/cast.ts';
 import { en as text } from '../../../web/src/ui/text/en.ts';
 import { faults } from '../axe.ts';
-import { causeFailure, choose, expectOptions } from '../decision.ts';
+import { causeFailure, choose, expectOptions, solve } from '../decision.ts';
 import { expect, openExperiment, testOf, turnTo } from '../lab.ts';
 import { expectStopFits } from '../stop-window.ts';
 import { deliveryTexts } from '../words.ts';
@@ -72,6 +72,8 @@ test('a run that is no option leads from Experiment back to the question', async
 
 test('Experiment tells a lucky order from the worst one', async ({ page, opened }) => {
   await opened(twoWorkers.failure);
+  await solve(page);
+  await press(page, text.actions.undo);
   await openExperiment(page);
   await press(page, own.stepWorkers);
   await expect(result(page)).toContainText(own.challenge);
@@ -85,6 +87,7 @@ test('Experiment tells a lucky order from the worst one', async ({ page, opened 
 
 test('the matrix opens the race of a strategy', async ({ page, opened }) => {
   await opened();
+  await solve(page);
   await openExperiment(page);
   await page.getByText(words.otherWays(23)).click();
   await page
@@ -144,6 +147,8 @@ test('a long experiment keeps its latest step, result and controls in view', asy
 
 test('axe finds nothing in step 1 with a finished worker', async ({ page, opened }) => {
   await opened('2.delivery.a~b~a4...apply-then-record');
+  expect(await faults(page)).toEqual([]);
+  await solve(page);
   await openExperiment(page);
   expect(await faults(page)).toEqual([]);
 });

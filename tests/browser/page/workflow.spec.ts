@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import type { VariantName } from '../../../web/src/core/types/workflow.ts';
 import { payoutTimeout } from '../../../web/src/labs/workflow/decisions.ts';
 import { texts } from '../../../web/src/ui/text/language.ts';
-import { choose as chooseOption, expectOptions } from '../decision.ts';
+import { choose as chooseOption, expectOptions, solve } from '../decision.ts';
 import { expect, moving, openExperiment, testOf, turnTo } from '../lab.ts';
 import { expectShared } from '../shared-link.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
@@ -85,6 +85,7 @@ test('the crash opens by its name and by its stored links', async ({ page, opene
 
 test('the full picture replays the crash under any design, in one view and by keyboard', async ({ page, opened }) => {
   await opened();
+  await solve(page);
   await chooseCrashPoint(page);
   const verdict = happened(page);
   const expectSeen = async (next: string) => {
@@ -167,8 +168,7 @@ test.describe('with motion', () => {
   test.use(moving);
 
   test('the plug is pulled at any time: by the space bar while the run plays, by a drag and a press on the playhead, and by keys', async ({ page, opened }) => {
-    await opened();
-    await chooseCrashPoint(page);
+    await opened('crash');
     const playhead = page.getByRole('slider', { name: words.playhead });
     await page.clock.install();
     await page.clock.pauseAt(Date.now() + 3_600_000);
@@ -206,6 +206,7 @@ test.describe('with motion', () => {
 
 test('a death between paying and writing pays twice under a status column, and once where the key is known', async ({ page, opened }) => {
   await opened();
+  await solve(page);
   await chooseCrashPoint(page);
   await unfold(page, words.whereElse);
   await unfold(page, words.lead);

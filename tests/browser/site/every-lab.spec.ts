@@ -9,7 +9,7 @@ import { isExerciseSet } from '../../../web/src/site/registry.ts';
 import { headerTexts } from '../../../web/src/site/text/header.ts';
 import { type Language, texts } from '../../../web/src/ui/text/language.ts';
 import { faults } from '../axe.ts';
-import { answers, expect, keepsNothing, Lab, listen, openExperiment, replace, speak, test, turnTo, whole } from '../lab.ts';
+import { answers, expect, keepsNothing, Lab, listen, openOfferedExperiment, replace, speak, test, turnTo, whole } from '../lab.ts';
 import { thaiDrawnAlike } from '../thai-font.ts';
 import { benchTexts, crontabTexts, flowTexts, settingsTexts, wallsTexts } from '../words.ts';
 
@@ -124,7 +124,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
       },
     },
   ],
-  refund: [{ reach: (page) => page.locator('[data-cause]').last().click(), hidesTakeaway: true }, { reach: (page) => page.locator('[data-option=keyed]').click() }],
+  refund: [{ reach: (page) => page.locator('[data-cause]').last().click(), hidesTakeaway: true }, { reach: (page) => page.locator('[data-option=keyed]').click().then(() => openOfferedExperiment(page)) }],
   periodic: [{ at: '1.periodic.p43210-0-120...lead-lost~1~d60', reach: unfold }],
   timers: [{ at: '1.timers.p0~s0~x0~t3...as-the-course-writes-it', reach: unfold }],
   clocks: [{ at: '1.clocks.w0~w1~a0~z2~t2~w2~a1~a2~r1~w1...vector-clock_3' }],
@@ -230,7 +230,7 @@ for (const name of names.filter((lab) => pageLab(lab) === lab)) {
     for (const [place, { at, reach, hidesTakeaway }] of some.entries()) {
       if (place > 0) await speak(page, 'en');
       if (place > 0 && at) await turnTo(page, at);
-      await openExperiment(page);
+      await openOfferedExperiment(page);
       await reach?.(page);
       for (const { language, colorScheme, widths } of looks) {
         if (language !== 'en') await speak(page, language);

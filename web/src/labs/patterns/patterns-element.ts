@@ -13,6 +13,7 @@ import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { dock, dockOutlet } from '../../ui/shell/dock.ts';
 import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
 import { LabShell } from '../../ui/shell/lab-shell.ts';
+import { readView, withView } from '../../ui/shell/link-view.ts';
 import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { takeaway } from '../../ui/shell/takeaway.ts';
 import { loadCore, PatternsEngine } from './client.ts';
@@ -39,7 +40,15 @@ interface Shown {
   mode: Mode;
   /** The address gives the topic's name instead of the run's link. */
   isOpening?: boolean;
+  /** The learner's own run, whose link alone would open a decision or the topic's opening. */
+  needsSuffix?: boolean;
 }
+
+/** `steps`: the step controls, as in the delivery lab, which opens these links. */
+const viewFields = { steps: 'flag' } as const;
+
+/** A pattern's default design, before any step, is the address of its topic. */
+const isTopicAddress = (run: Run): boolean => run.length === 1 && endOf(run).guide?.stage === 0;
 
 function decisionAt(engine: PatternsEngine, choice: Choice): Shown {
   const run = engine.open(linkOf(choice));
@@ -80,23 +89,34 @@ export class PatternsElement extends LabShell {
   }
 
   /** The run and the mode that a link stands for. */
-  #resolve(engine: PatternsEngine, link: string): Shown {
+  #resolve(engine: PatternsEngine, link: string, isOwn?: boolean): Shown {
     const run = engine.open(link);
     const end = endOf(run);
     // A checked design is shown failing, or else stopping a duplicate.
     const evidence = this.exercise === 'checked' && (counterexampleOf(end) ?? preventionOf(engine.faultRuns()));
     if (this.exercise) return { run: evidence ? engine.open(evidence) : run, mode: { kind: 'exercise' } };
+    if (isOwn) return this.#own(engine, run);
     const mode: Mode = { kind: 'experiment' };
     const [first] = decisionsOf[end.pattern];
-    // A pattern's default design, before any step, is the address of its topic.
-    if (run.length === 1 && end.guide?.stage === 0)
+    if (isTopicAddress(run))
       return first ? decisionAt(engine, firstStepOf(first)) : { run: engine.open(BEFORE_REBALANCE), mode, isOpening: true };
-    const choice = first && (this.#decisionStep(end.pattern).at(end.link) ?? choiceOf(end, engine.faultRuns()));
+    const choice = this.#choiceAt(engine, end);
     return choice ? decisionAt(engine, choice) : { run, mode };
   }
 
+  #choiceAt(engine: PatternsEngine, end: Screen): Choice | undefined {
+    const [first] = decisionsOf[end.pattern];
+    return first && (this.#decisionStep(end.pattern).at(end.link) ?? choiceOf(end, engine.faultRuns()));
+  }
+
+  #own(engine: PatternsEngine, run: Run): Shown {
+    if (this.exercise) return { run, mode: { kind: 'exercise' } };
+    return { run, mode: { kind: 'experiment' }, needsSuffix: isTopicAddress(run) || this.#choiceAt(engine, endOf(run)) !== undefined };
+  }
+
   #open(link: string, playAfter?: number): void {
-    const answer = this.#core.ask((engine) => this.#resolve(engine, link));
+    const read = readView(link, viewFields);
+    const answer = isRefused(read) ? read : this.#core.ask((engine) => this.#resolve(engine, read.link, read.view.steps));
     if (isRefused(answer)) {
       if (!this.shown) this.#open(startOf('outbox'));
       this.rejectLink(link, answer);
@@ -126,13 +146,13 @@ export class PatternsElement extends LabShell {
 
   /** Changes the learner's own run, which stays theirs even if a decision has the same one. */
   #do(command: (engine: PatternsEngine) => Run, playAfter?: number): void {
-    const run = this.#core.ask(command);
-    if (run && !isRefused(run)) this.#show({ run, mode: { kind: this.exercise ? 'exercise' : 'experiment' } }, playAfter);
+    const answer = this.#core.ask((engine) => this.#own(engine, command(engine)));
+    if (answer && !isRefused(answer)) this.#show(answer, playAfter);
   }
 
   /** Plays the run after so many actions, or else shows its end. */
   #show(shown: Shown, playAfter?: number): void {
-    const { run, mode, isOpening } = shown;
+    const { run, mode, isOpening, needsSuffix } = shown;
     const { link, log, pattern } = endOf(run);
     const isFirst = !this.shown;
     const { rows, steps } = sequence(run, mode, patternsTexts[this.language].diagram, this.text);
@@ -141,7 +161,7 @@ export class PatternsElement extends LabShell {
     else this.#player.play(durations, steps.filter(({ at }) => at <= playAfter).length);
     this.shown = shown;
     this.resultCount += 1;
-    this.setLink(isOpening ? pattern : link);
+    this.setLink(isOpening ? pattern : withView(link, { steps: needsSuffix }));
     if (!isFirst) tell.step(this, { answer: log.at(-1)?.kind ?? 'start', link });
   }
 
@@ -226,7 +246,7 @@ export class PatternsElement extends LabShell {
   }
 
   #fold({ kind }: Mode): FoldState {
-    return { isOpen: this.isFoldOpen, isLinked: kind === 'decision', onToggle: (isOpen) => (this.isFoldOpen = isOpen) };
+    return { isOpen: this.isFoldOpen, isLinked: kind === 'decision', hasFix: true, onToggle: (isOpen) => (this.isFoldOpen = isOpen) };
   }
 
   #reference({ run, mode, words, text, player }: PictureContext): unknown {

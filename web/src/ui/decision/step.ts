@@ -62,6 +62,8 @@ export class DecisionStep {
   /** Gets the focus at that end, because the pressed button goes away. */
   #successor: string | undefined;
   #count = 0;
+  /** Of the learner's latest step, until the dock has drawn it. */
+  #newLink: string | undefined;
 
   /** `open` shows or plays the run of a link, as the learner's step. */
   constructor(host: LabShell, decisions: readonly Decision[], open: (link: string, choice: Choice) => void, player = new Player(host)) {
@@ -170,9 +172,18 @@ export class DecisionStep {
       takeaway: isNamed && this.isAnswered(choice) ? view.takeaway : undefined,
     };
     const { inStory, fold } = endingParts(ending, layoutOf(host)?.hasColumn ?? false, host.text);
-    const links = this.#links(isShowingFix, fold?.title, view.experiment);
+    const links = this.#links(isShowingFix, fold?.title, this.#offeredExperiment(view));
     return html`${dock(result, this.#count, controls, host.text, { ...parts, ...(isShowingFix && { inputs: nothing, messages: inStory }), links, hasTerms: true, styles: decisionStyles })}
       ${isShowingFix && fold ? disclosure('decision-ending', fold.title, fold.content, this.#endingState) : nothing}`;
+  }
+
+  /** An Experiment that has the fix follows the answer. One that a link opened stays open until the learner turns to the question. */
+  #offeredExperiment<Facts>({ choice, experiment }: DecisionView<Facts>): FoldState | undefined {
+    const hasTurned = choice.phase === 'start' || this.#newLink === linkOf(choice);
+    this.#newLink = undefined;
+    if (!experiment?.hasFix || this.isAnswered(choice) || (experiment.isOpen && !hasTurned)) return experiment;
+    if (experiment.isOpen) queueMicrotask(() => experiment.onToggle(false));
+    return undefined;
   }
 
   get #endingState(): FoldState {
@@ -241,6 +252,7 @@ export class DecisionStep {
     this.#isPending = true;
     this.#successor = successor;
     this.#count += 1;
+    this.#newLink = linkOf(choice);
     this.#open(linkOf(choice), choice);
     this.#host.requestUpdate();
   }
