@@ -23,8 +23,8 @@ test('an unknown name keeps the attempt, and a known one removes the error', asy
   await turnTo(page, 'nope');
   await expect(page.getByRole('alert')).toContainText('"nope"');
   await expect(page.getByRole('alert')).toBeInViewport();
-  await expect(lab.counter('total')).toHaveText('1');
+  await expect(lab.counter('total')).toHaveText('1 ครั้ง');
   await turnTo(page, 'passing-fault');
   await expect(page.getByRole('alert')).toHaveCount(0);
-  await expect(lab.counter('total')).toHaveText('1');
+  await expect(lab.counter('total')).toHaveText('1 ครั้ง');
 });
