@@ -6,6 +6,8 @@ import { words as marks } from '../../../web/src/site/hand-in/words.en.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
 import { words } from '../../../web/src/ui/hand-in-form/words.en.ts';
 import { words as levels } from '../../../web/src/ui/text/levels.en.ts';
+import { words as transfer } from '../../../web/src/site/transfer/words.en.ts';
+import { open } from '../stored-links.ts';
 import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
 import ownExercise from '../../stored/links/exercise/1/week-3.json' with { type: 'json' };
 import { faults } from '../axe.ts';
@@ -114,4 +116,22 @@ test('a teacher’s own exercise is the headline of the hand-in, and counts once
   // An import keeps a second code beside the first.
   await showWith({ [key]: `${code.replace('~k', '~k~k')}\n${code}`, 'dlq-lab-levels': LAST_TICK });
   await expect(page.locator('.total b')).toHaveText(['✓ You solved 1 exercise that your teacher wrote.', marks.total(1, 7)]);
+});
+
+test('an imported code of a teacher’s exercise is called solved only once that exercise has verified it', async ({ page }) => {
+  // Its checksum is right, but its one step solves nothing.
+  const unsolved = 'dlq1.custom-week-3-36acf4cb280a.1.c..IhYiOSg';
+  const importAndOpenExercise = async (code: string) => {
+    await open(page, `practice.html#1.progress.${code}`);
+    await page.getByRole('button', { name: transfer.add }).first().click();
+    await expect(page.locator('#codes').getByRole('status')).toContainText(transfer.pending(1));
+    await expect(page.locator('.total')).toContainText(marks.total(0, 7));
+    await open(page, ownExercise.link);
+    await open(page, 'practice.html#codes');
+  };
+  await importAndOpenExercise(unsolved);
+  await expect(page.locator('.total')).toContainText(marks.total(0, 7));
+  await importAndOpenExercise(ownExercise.code);
+  await expect(page.locator('.total')).toHaveText(`✓ ${marks.teachersOwn(1)}`);
+  await expect(page.locator('.other-solved')).toHaveCount(0);
 });

@@ -31,8 +31,8 @@ test('Practice asks before it adds a link, merges without downgrading, and hands
   await expect(page.getByText(marks.others(2))).toBeVisible();
   await button(words.add).click();
   await expect(status).toContainText(`${words.result(2, 2, 2)} ${words.pending(1)}`);
-  await expect(page.getByText(marks.others(4))).toBeVisible();
-  await expect(page.getByText(marks.teachersOwn(1))).toBeVisible();
+  await expect(page.getByText(marks.others(5))).toBeVisible();
+  await expect(page.getByText(marks.teachersOwn(1))).toHaveCount(0);
   await expect(page).toHaveURL(/practice\.html\?lang=en#codes$/);
 
   await page.evaluate(() => Object.assign(navigator.clipboard, { writeText: () => Promise.reject(new Error()) }));
@@ -71,7 +71,7 @@ test('Practice asks before it adds a link, merges without downgrading, and hands
     .fill(`D${storedCodes['levels']?.[3]?.slice(1, 20)}\n> ${storedCodes['levels']?.[3]?.slice(20)} dlqs1.ack-order.js.own`);
   await button(words.add).click();
   await expect(status).toHaveText(`${words.unsaved(2)} ${words.result(0, 0, 0)}`);
-  await expect(page.getByText(marks.others(5))).toBeVisible();
+  await expect(page.getByText(marks.others(6))).toBeVisible();
 });
 
 test('hand-ins from one computer name their students, and the teacher settles what is in doubt', async ({ page }) => {

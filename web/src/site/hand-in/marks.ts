@@ -1,6 +1,7 @@
 // The marks that the gradebook will credit, with the missing ones first.
 import { html, nothing, type TemplateResult } from 'lit';
 import { exerciseOf } from '../../core/links.ts';
+import { unverifiedCodes } from '../../ui/exercise/unverified-codes.ts';
 import { assigned, courseExercises } from '../assigned.ts';
 import { type Exercise, exercisesOf } from '../completion.ts';
 import type { SiteContext } from '../context.ts';
@@ -40,12 +41,21 @@ function card(site: SiteContext, title: string, exercises: Exercise[]): Template
   </section>`;
 }
 
+/** How many of a teacher's own exercises are solved, and how many more have only an imported code. */
+function ownExercises(): Record<'solved' | 'unverified', number> {
+  const [codes, unverified] = [storedCustomCodes(), unverifiedCodes()];
+  const count = (some: string[]): number => new Set(some.map(exerciseOf)).size;
+  const solved = count(codes.filter((code) => !unverified.includes(code)));
+  return { solved, unverified: count(codes) - solved };
+}
+
 function otherWork(site: SiteContext, exercises: Exercise[]): TemplateResult | typeof nothing {
   const [words, { codePasses }] = [marksTexts[site.language], overviewTexts[site.language]];
   const coding = ['code', 'handlers'].flatMap((set) => allTasksOf(site, set, undefined));
   const titles = [
     ...exercises.filter(isCredited).map(({ title }) => title),
     ...coding.flatMap(({ title, pass }) => (pass ? `${title} (${codePasses[pass]})` : [])),
+    ...Array.from({ length: ownExercises().unverified }, () => words.unverifiedOwn),
   ];
   if (titles.length === 0) return nothing;
   return html`<details class="other-solved">
@@ -59,7 +69,7 @@ function otherWork(site: SiteContext, exercises: Exercise[]): TemplateResult | t
 function headline(site: SiteContext, completion: Completion): unknown {
   const words = marksTexts[site.language];
   const score = courseScore(site, completion, words.total);
-  const own = new Set(storedCustomCodes().map(exerciseOf)).size;
+  const own = ownExercises().solved;
   if (own === 0) return score;
   const [earned] = marksOf(courseExercises, completion);
   return html`<b class="solved">✓ ${words.teachersOwn(own)}</b>${earned > 0 ? score : nothing}`;

@@ -13,6 +13,7 @@ export const words = {
   others: (count: number) => `Other solved exercises, also handed in (${count})`,
   othersNote: 'An exercise counts only if your teacher assigns it. Coding passes are listed, but earn no mark.',
   teachersOwn: (count: number) => `You solved ${counted(count, 'exercise')} that your teacher wrote.`,
+  unverifiedOwn: 'An exercise that your teacher wrote: not verified until you open it',
   copy: 'Copy my hand-in',
   paste: 'Then paste it into your teacher’s form or chat.',
   stored: 'Your work is stored only in this browser, which may clear it. A progress link saves your marks and your ticks.',

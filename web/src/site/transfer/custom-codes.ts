@@ -1,6 +1,7 @@
 // The stored codes of authors' exercises. Only the exercise itself can verify one, which it does whenever it is opened.
 import { exerciseOf } from '../../core/links.ts';
 import { localStore, storageKeys } from '../../core/storage.ts';
+import { markUnverified } from '../../ui/exercise/unverified-codes.ts';
 import { storedCodes } from '../../ui/progress.ts';
 
 const linesOf = (key: string): string[] => storedCodes(key).split('\n').filter(Boolean);
@@ -17,5 +18,5 @@ export function keepCustomCode(code: string): 'pending' | 'known' | 'unsaved' {
   const key = storageKeys.customExercise(exerciseOf(code));
   const stored = linesOf(key);
   if (stored.includes(code)) return 'known';
-  return localStore.write(key, [code, ...stored].join('\n')) ? 'pending' : 'unsaved';
+  return markUnverified(code) && localStore.write(key, [code, ...stored].join('\n')) ? 'pending' : 'unsaved';
 }
