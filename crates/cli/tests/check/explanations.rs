@@ -20,6 +20,24 @@ fn a_database_call_beside_an_open_transaction_is_named() {
 }
 
 #[test]
+fn no_format_shows_personal_data_from_an_error_unless_asked() {
+    let project = Project::new();
+    project.write("a.py", "def handler(msg, api):\n raise KeyError('no \"user\" malee@example.com')\n");
+    project.write("b.js", "export async function handler() { throw new Error('no malee@example.com'); }");
+    project.write("c.py", "raise ValueError('no malee@example.com')\n");
+    for input in [
+        &["a.py", "--task=inbox"][..],
+        &["b.js", "--task=inbox"],
+        &["a.py", "b.js", "--task=inbox", "--trust"],
+        &["c.py", "--task=state-machine"],
+    ] {
+        let shows = |flags: &[&str]| project.check(&[input, flags].concat()).stdout.contains("malee@");
+        assert!(shows(&["--json", "--no-redact"]), "{input:?}");
+        assert_eq!([shows(&[]), shows(&["--csv"]), shows(&["--json"])], [false; 3], "{input:?}");
+    }
+}
+
+#[test]
 fn a_shared_key_is_named_with_its_line_and_both_refunds() {
     let project = Project::new();
     project.write(

@@ -2,6 +2,7 @@
 
 mod file;
 mod handler;
+mod json;
 mod rows;
 mod syntax;
 mod text;
@@ -12,7 +13,7 @@ pub use rows::{write_file, write_rows};
 pub use syntax::Syntax;
 pub use unit_test::{JAVASCRIPT_LOADER, unit_test};
 
-use crate::{Catalog, Format, Options, write_json};
+use crate::{Catalog, Format, Options};
 use codecheck::lifecycle::{Counterexample, Report};
 use scanner::Input;
 use serde::Serialize;
@@ -80,7 +81,7 @@ pub fn write(
 ) -> io::Result<()> {
     match format {
         Format::Text => output.write_all(text::render(report, subject, *options).as_bytes()),
-        Format::Json => write_json(&Document::new(report, subject), true, output),
+        Format::Json => json::write(&Document::new(report, subject), *options, output),
         _ => Err(io::ErrorKind::Unsupported.into()),
     }
 }

@@ -2,8 +2,8 @@
 
 use super::file::{FileDocument, FileResult};
 use super::handler::{HandlerText, code};
-use super::{JSON_VERSION, SHARED};
-use crate::{Catalog, Color, CsvWriter, Format, Options, Table, printable, write_json};
+use super::{JSON_VERSION, SHARED, json};
+use crate::{Catalog, Color, CsvWriter, Format, Options, Table, printable};
 use codecheck::lifecycle::{Report, Verdict};
 use serde::Serialize;
 use std::io::{self, Write};
@@ -26,7 +26,7 @@ pub fn write_file(
 ) -> io::Result<()> {
     match format {
         Format::Text => output.write_all(result.text(site, *options).as_bytes()),
-        Format::Json => write_json(&result.document(site, *options), true, output),
+        Format::Json => json::write(&result.document(site, *options), *options, output),
         _ => write_rows(std::slice::from_ref(result), site, format, options, output),
     }
 }
@@ -51,7 +51,7 @@ pub fn write_rows(
         Format::Text => output.write_all(table(results, *options).as_bytes()),
         Format::Json => {
             let files = results.iter().map(|it| it.document(site, *options)).collect();
-            write_json(&Rows { version: JSON_VERSION, files }, true, output)
+            json::write(&Rows { version: JSON_VERSION, files }, *options, output)
         }
         Format::Csv => csv(results, *options, output),
         _ => Err(io::ErrorKind::Unsupported.into()),
