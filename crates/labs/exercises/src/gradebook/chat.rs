@@ -275,6 +275,12 @@ fn is_name_line(text: &str) -> bool {
     names::looks_like_name(text) && !text.trim_start().starts_with(char::is_lowercase)
 }
 
+/// The words before a code on a later line of a message, if they may be a name. The line may then be from a pasted list.
+fn possible_name<'a>(line: &Line<'a>) -> Option<&'a str> {
+    let (start, _) = line.codes.filter(|_| matches!(line.header, Header::Text))?;
+    Some(trimmed(lead(line.text, start))).filter(|words| names::may_be_name(words))
+}
+
 /// The sender of each line of a chat. A message continues until the next header, or a line that may be an unrecognized header.
 fn chat_senders(lines: &[Line], main: Format, names: &Names) -> Vec<Option<Sender>> {
     let has_odd_quotes = |text: &str| text.matches('"').count() % 2 == 1;
@@ -293,7 +299,7 @@ fn chat_senders(lines: &[Line], main: Format, names: &Names) -> Vec<Option<Sende
     let (mut sender, mut format, mut is_quoted) = (None, main, false);
     let mut previous: Option<&Line> = None;
     for line in lines {
-        let mut is_own = true;
+        let (mut is_own, was_quoted) = (true, is_quoted);
         match &line.header {
             Header::Message { format: own, sender: name, text }
                 if *own != Format::SenderAbove || main == *own =>
@@ -339,7 +345,11 @@ fn chat_senders(lines: &[Line], main: Format, names: &Names) -> Vec<Option<Sende
             }
             _ => sender = None,
         }
-        senders.push(sender.clone().filter(|_| is_own));
+        let own = sender.clone().filter(|_| is_own);
+        senders.push(match (own, possible_name(line).filter(|_| !was_quoted)) {
+            (Some(own), Some(words)) => Some(Sender::within(own.name, words)),
+            (own, _) => own,
+        });
         if !line.text.trim().is_empty() {
             previous = Some(line);
         }

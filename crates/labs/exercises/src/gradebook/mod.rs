@@ -196,7 +196,7 @@ impl Gradebook {
         let hand_ins::Extracted { lines, incomplete, disagreements } =
             hand_ins::extract(&mut submissions, is_sheet);
         let answers: doubts::Answers = gather(options.answers.iter().map(|(key, is_one)| (&**key, *is_one)));
-        let namesakes = namesakes::separate(&mut submissions, is_sheet, &answers);
+        let namesakes = namesakes::separate(&mut submissions, &reading.columns, &answers);
         let (mut students, mut owners) = students::group(&submissions);
         let doubts =
             doubts::resolve(&submissions, &disagreements, namesakes, &answers, &mut students, &mut owners);

@@ -4,7 +4,7 @@ use super::chat::Sender;
 use super::doubts::{Answers, Doubt, DoubtKind};
 use super::names::{self, key};
 use super::students::{self, Identity};
-use super::{Submission, excerpt, gather};
+use super::{Role, SheetColumn, Submission, excerpt, gather};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The doubts, and what their answers leave to do.
@@ -17,8 +17,12 @@ pub(super) struct Namesakes {
     pub(super) compared: Vec<[usize; 2]>,
 }
 
-/// Gives each student whom the answers tell apart an identity of their own.
-pub(super) fn separate(submissions: &mut [Submission], is_sheet: bool, answers: &Answers) -> Namesakes {
+/// Gives each student whom the answers tell apart an identity of their own. A chat has no `columns`.
+pub(super) fn separate(
+    submissions: &mut [Submission],
+    columns: &[SheetColumn],
+    answers: &Answers,
+) -> Namesakes {
     let (students, owners) = students::group(submissions);
     let mut groups = vec![Vec::new(); students.len()];
     for (index, owner) in owners.into_iter().enumerate() {
@@ -28,11 +32,17 @@ pub(super) fn separate(submissions: &mut [Submission], is_sheet: bool, answers: 
     }
     let taken: BTreeSet<String> = gather(students.iter().map(|it| key(&it.identity.name)));
     let mut separator = Separator { submissions, answers, result: Namesakes::default() };
-    for group in groups {
-        if is_sheet {
-            separator.rows(group);
-        } else {
+    let has_id_column = columns.iter().any(|column| column.role == Role::Id);
+    for mut group in groups {
+        if columns.is_empty() {
             separator.sender(group, &taken);
+            continue;
+        }
+        // A hand-in represents its row.
+        group.retain(|it| separator.submissions[*it].is_hand_in || !separator.submissions[*it].has_hand_in);
+        separator.rows(group.clone());
+        if !has_id_column {
+            separator.ids_in_names(group);
         }
     }
     separator.result
@@ -59,10 +69,21 @@ impl Separator<'_> {
         self.submissions[member].identity.get_or_insert_default()
     }
 
+    /// An ID in the name's cell may be a room's, so such rows are compared like a chat's senders.
+    fn ids_in_names(&mut self, mut members: Vec<usize>) {
+        members
+            .retain(|it| !self.identity(*it).student_id().is_empty() && self.identity(*it).email.is_empty());
+        if members.iter().all(|it| self.submissions[*it].is_hand_in) {
+            return;
+        }
+        for member in &members {
+            self.submissions[*member].sender = Some(Sender::marked(self.identity(*member).label()));
+        }
+        self.lines(&members, false);
+    }
+
     /// Asks about a student's rows, if one of them has only a name.
-    fn rows(&mut self, mut members: Vec<usize>) {
-        // A hand-in represents its row.
-        members.retain(|it| self.submissions[*it].is_hand_in || !self.submissions[*it].has_hand_in);
+    fn rows(&mut self, members: Vec<usize>) {
         let has_only_name = |it: &Submission| {
             !it.is_hand_in && it.identity.as_ref().is_some_and(|it| it.id.is_empty() && it.email.is_empty())
         };

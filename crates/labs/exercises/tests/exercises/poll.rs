@@ -85,25 +85,26 @@ fn an_emoji_alone_is_no_name_and_a_line_that_starts_like_another_can_be_counted(
 }
 
 #[test]
+fn a_list_line_under_a_message_is_listed_if_it_may_start_with_a_name() {
+    let result = count(&poll("abcd"), "10:32 Malee {A}\nNong แซม {B}\n10:33 Anan {A}");
+    assert_eq!(result.similar.iter().map(|it| &*it.sender).collect::<Vec<_>>(), ["Nong แซม"]);
+}
+
+#[test]
 fn the_first_answer_under_each_name_in_a_generated_class_is_counted_or_listed() {
     let poll = poll("abcd");
     let codes = codes(&poll);
     let mut listed = 0;
     for (layout, seed) in CHATS.into_iter().flat_map(|layout| (0..20).map(move |seed| (layout, seed))) {
-        let choice = |index: usize| index % codes.len();
-        let (chat, messages) = class(seed, "", layout, |index, _| codes[choice(index)].clone());
-        let piles = |lines: u32, counted: &[String]| {
-            let start: Vec<&str> = chat.lines().take(lines as usize).collect();
-            poll.result(&start.join("\n"), counted).tally.piles
-        };
+        let (chat, messages) = class(seed, "", layout, |_, _| codes[0].clone());
         let similar = poll.result(&chat, &[]).similar;
         listed += similar.len();
         let counted: Vec<String> = similar.iter().map(|it| it.sender.clone()).collect();
         let mut seen = BTreeSet::new();
-        for (index, message) in messages.iter().enumerate().filter(|(_, it)| seen.insert(&it.name)) {
-            let [before, after] = [message.lines.start, message.lines.end]
-                .map(|line| piles(line - 1, &counted)[choice(index)].names.len());
-            assert_eq!(after, before + 1, "message {index}\n{chat}");
+        for (index, _) in messages.iter().enumerate().filter(|(_, it)| seen.insert(&it.name)) {
+            // Only this message has the second answer. The chat stays whole, because a later line can show where a name ends.
+            let (chat, _) = class(seed, "", layout, |it, _| codes[usize::from(it == index)].clone());
+            assert_eq!(poll.result(&chat, &counted).tally.piles[1].names.len(), 1, "message {index}\n{chat}");
         }
         assert!(similar.iter().all(|it| it.sender.contains(sender_of(&messages, it.line))), "{chat}");
     }

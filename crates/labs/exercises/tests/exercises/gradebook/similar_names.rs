@@ -165,6 +165,22 @@ fn rows_that_share_only_a_name_keep_their_total_until_the_teacher_answers() {
     assert_steps("ID,Name,Codes\n01,Malee,<A>\n01,Malee,<B>", &[(&[], "01|Malee=2", 0)]);
 }
 
+#[test]
+fn rows_whose_name_starts_with_a_shared_room_number_are_asked_about() {
+    let sheet = "Name,Codes\nM301 Ploy,<A>\nM301 PLOY 🌸,<B>";
+    let one = "M301|Ploy=2";
+    assert_steps(sheet, &[(&[], one, 1), (&[true], one, 0), (&[false], "M301 Ploy=1, M301 PLOY 🌸=1", 0)]);
+    assert_steps("Name,Codes\nM301 Ploy,<A>\nM301 Ploy,<B>", &[(&[], one, 0)]);
+    assert_steps("ID,Name,Codes\nM301,Ploy,<A>\nM301,PLOY,<B>", &[(&[], one, 0)]);
+}
+
+#[test]
+fn a_list_line_under_a_message_is_asked_about_if_it_may_start_with_a_name() {
+    let chat = "10:32 Malee <A>\nNong แซม <B>\n10:33 Anan <A>";
+    assert_steps(chat, &[(&[], "Malee=2, Anan=1", 1), (&[false], "Malee=1, Nong แซม=1, Anan=1", 0)]);
+    assert_steps(&chat.replace("Nong แซม", "อีกข้อค่ะ"), &[(&[], "Malee=2, Anan=1", 0)]);
+}
+
 /// A sheet whose rows have an ID, a name, and a hand-in with its own name and ID.
 fn sheet(heading: &str, rows: &[[&str; 4]]) -> String {
     let row = |[id, name, signed, own_id]: &[&str; 4]| {
