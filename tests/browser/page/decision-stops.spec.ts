@@ -1,13 +1,9 @@
 // What holds at every stop that has a decision, outside the flow lab: when Experiment is offered, what Undo shows, and where a run ends.
 import type { Page } from '@playwright/test';
 import { askedDecision, causeFailure, choose, decisionStops, solve } from '../decision.ts';
-import { expect, openExperiment, test, whole } from '../lab.ts';
+import { expect, openExperiment, test } from '../lab.ts';
 import { windows } from '../stop-window.ts';
-
-async function open(page: Page, address: string): Promise<void> {
-  await page.goto(address);
-  await whole(page);
-}
+import { open } from '../stored-links.ts';
 
 const experiment = (page: Page) => page.locator('[data-action=experiment], details.experiment').filter({ visible: true });
 

@@ -1,18 +1,17 @@
 // After a dial has moved, everything on a flow stop's page describes the run in its picture.
-import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { decisions, poison } from '../../../web/src/labs/flow/decisions.ts';
 import { en } from '../../../web/src/ui/text/en.ts';
 import { choose } from '../decision.ts';
 import { expect, openExperiment, testOf, turnTo, whole } from '../lab.ts';
 import { seeded } from '../seeded.ts';
+import { button, download } from '../stored-samples.ts';
 import { flowTexts } from '../words.ts';
 
 const test = testOf('flow');
 const words = flowTexts.en;
 const MOVES = 4;
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const stored = (page: Page) => page.evaluate(() => ({ ...localStorage }));
 
 async function dial(page: Page, ...names: string[]): Promise<void> {
@@ -20,11 +19,7 @@ async function dial(page: Page, ...names: string[]): Promise<void> {
   await whole(page);
 }
 
-async function download(page: Page, button: string): Promise<string[]> {
-  const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
-  const text = readFileSync(await file.path(), 'utf8');
-  return text.trim().split('\r\n');
-}
+const csvRows = async (page: Page, name: string) => (await download(button(page, name))).trim().split('\r\n');
 
 async function readScreen(page: Page) {
   await whole(page);
@@ -38,7 +33,7 @@ async function readScreen(page: Page) {
 }
 
 async function shareLink(page: Page): Promise<string> {
-  await press(page, en.actions.share);
+  await button(page, en.actions.share).click();
   const url = await page.getByRole('dialog').locator('.share input').inputValue();
   await page.keyboard.press('Escape');
   return url;
@@ -112,7 +107,7 @@ const agreements: Record<string, Agreement> = {
 async function readAll(page: Page) {
   await whole(page);
   await openExperiment(page);
-  return { screen: await readScreen(page), main: await download(page, words.stage.csv), chart: await download(page, words.csv) };
+  return { screen: await readScreen(page), main: await csvRows(page, words.stage.csv), chart: await csvRows(page, words.csv) };
 }
 
 for (const [index, decision] of decisions.entries()) {
@@ -155,7 +150,7 @@ test('a reload keeps the dials, and Undo takes back one move', async ({ page, op
   await expect(figure).toHaveText('3,580');
   await dial(page, '1%');
   await expect(figure).toHaveText('487');
-  await press(page, en.actions.undo);
+  await button(page, en.actions.undo).click();
   await expect(figure).toHaveText('3,580');
   await expect(page).toHaveURL(/~p0~f20000~fp30000\/v2~dialed$/);
   const { hash } = new URL(page.url());
@@ -210,8 +205,8 @@ test('the CSV has the names that the metrics have', async ({ page, opened }) => 
   for (const link of ['1.flow....poison', 'guarantees', poison.failure]) {
     await opened(link);
     await openExperiment(page);
-    const chart = await download(page, words.csv);
-    const main = await download(page, words.stage.csv);
+    const chart = await csvRows(page, words.csv);
+    const main = await csvRows(page, words.stage.csv);
     const names = (await page.locator('.figures thead th').allInnerTexts()).slice(1).map((name) => `"${name}"`);
     expect(chart[0], link).toBe(['until_ms', ...names].join());
     expect(main[0]?.split(',').slice(1).sort(), link).toEqual(names.sort());

@@ -3,15 +3,15 @@ import { expect, test } from '@playwright/test';
 import { manifests } from '../../../web/build/manifests.ts';
 import { storageKeys } from '../../../web/src/core/storage.ts';
 import { words as marks } from '../../../web/src/site/hand-in/words.en.ts';
+import { words as transfer } from '../../../web/src/site/transfer/words.en.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
 import { words } from '../../../web/src/ui/hand-in-form/words.en.ts';
 import { words as levels } from '../../../web/src/ui/text/levels.en.ts';
-import { words as transfer } from '../../../web/src/site/transfer/words.en.ts';
-import { open } from '../stored-links.ts';
 import storedCodes from '../../stored/completion-codes/1/every-exercise.json' with { type: 'json' };
 import ownExercise from '../../stored/links/exercise/1/week-3.json' with { type: 'json' };
 import { faults } from '../axe.ts';
 import { forward, openHandIn } from '../exercise.ts';
+import { open } from '../stored-links.ts';
 
 const LAST_TICK = storedCodes.levels.find((code) => code.includes('.last-tick.')) ?? '';
 

@@ -217,7 +217,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   }
 
   #experiment(isLinked: boolean): FoldState | undefined {
-    return this.compact ? undefined : { isOpen: this.isExperimentOpen, isLinked, hasFix: true, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) };
+    return this.compact ? undefined : { isOpen: this.isExperimentOpen, isLinked, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) };
   }
 
   /** Experiment, which starts with `controls`, and outside the decision the text that names the idea. */

@@ -174,12 +174,7 @@ export class DeliveryLabElement extends LabShell {
     const playback = isDecision
       ? html`${player.transport(text)}<div class="buttons"><button @click=${compare}>${words.compare}</button></div>`
       : undefined;
-    const fold = {
-      isOpen: this.isExperimentOpen,
-      isLinked: isDecision,
-      hasFix: true,
-      onToggle: (isOpen: boolean) => (this.isExperimentOpen = isOpen),
-    };
+    const fold = { isOpen: this.isExperimentOpen, isLinked: isDecision, onToggle: (isOpen: boolean) => (this.isExperimentOpen = isOpen) };
     const ending = { words: words.takeaway, sources: consumerSources, more: this.#isFullPage ? this.#fullHandler.render() : nothing };
     return html`${isDecision ? this.#decision.render(mode.choice, { onward: this.#onward, share, takeaway: ending, experiment: fold }) : this.#simulation()}
       ${playback || tools ? experiment([playback, tools], text, fold) : nothing}

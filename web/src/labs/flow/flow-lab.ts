@@ -192,7 +192,7 @@ export class FlowLabElement extends LabShell {
       // Until the question is answered there are no dials, so the panels open at once.
       if (!isOpen || !isLinked || !decisions?.isAnswered) analysis.onToggle(isOpen);
     };
-    return { isOpen: analysis.isOpen || (isLinked && this.showsDials), isLinked, onToggle };
+    return { isOpen: analysis.isOpen || (isLinked && this.showsDials), isLinked, hidesFix: true, onToggle };
   }
 
   /** The panels keep their place when a change leaves the decision, and so their focus. Only the second fold's summary goes. */

@@ -19,7 +19,7 @@ export const viewFields = {
   dialed: 'flag',
 } as const;
 
-export const dialedLink = (link: string): string => withView(link, { dialed: true }, 2);
+export const dialedLink = (link: string): string => withView(link, { dialed: true });
 
 export type FlowLinkView = View<typeof viewFields>;
 

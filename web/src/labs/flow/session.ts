@@ -12,7 +12,7 @@ import { fixedAt } from './fix.ts';
 import type { Run, SceneAction, Span, Stand } from './flow-answers.ts';
 import type { Flows } from './flow-client.ts';
 import { Forms } from './forms.ts';
-import { dialedLink, type FlowLinkView, fitsRun } from './link-view.ts';
+import { type FlowLinkView, fitsRun } from './link-view.ts';
 import type { Limits, Mode } from './mode.ts';
 import { Timeline } from './timeline.ts';
 
@@ -193,8 +193,7 @@ export class Session {
     const refused = (badLink as Refused | null) ?? (fits ? undefined : brokenLink());
     this.timeline.opening = refused || this.mode.kind !== 'comparison' ? undefined : suffix;
     this.viewLink.set(this.choice ? linkOf(this.choice) : link);
-    if (refused && 'open' in action)
-      this.host.rejectLink(suffix?.dialed ? dialedLink(action.open) : withView(action.open, suffix ?? {}), refused);
+    if (refused && 'open' in action) this.host.rejectLink(withView(action.open, suffix ?? {}), refused);
   }
 
   #clear(): void {

@@ -246,7 +246,7 @@ export class PatternsElement extends LabShell {
   }
 
   #fold({ kind }: Mode): FoldState {
-    return { isOpen: this.isFoldOpen, isLinked: kind === 'decision', hasFix: true, onToggle: (isOpen) => (this.isFoldOpen = isOpen) };
+    return { isOpen: this.isFoldOpen, isLinked: kind === 'decision', onToggle: (isOpen) => (this.isFoldOpen = isOpen) };
   }
 
   #reference({ run, mode, words, text, player }: PictureContext): unknown {

@@ -161,7 +161,7 @@ export class PeriodicLabElement extends LabShell {
 
   get #experiment(): FoldState | undefined {
     const onToggle = (isOpen: boolean) => (this.isExperimenting = isOpen);
-    return this.compact ? undefined : { isOpen: this.isExperimenting, isLinked: this.#choice !== undefined, hasFix: true, onToggle };
+    return this.compact ? undefined : { isOpen: this.isExperimenting, isLinked: this.#choice !== undefined, onToggle };
   }
 
   #question(choice: Choice, view: PeriodicView): TemplateResult {

@@ -88,7 +88,7 @@ export class RefundLabElement extends LabShell {
 
   #experiment(choice: Choice | undefined): FoldState | undefined {
     const onToggle = (isOpen: boolean) => (this.isExperimenting = isOpen);
-    return this.compact ? undefined : { isOpen: this.isExperimenting, isLinked: choice !== undefined, hasFix: true, onToggle };
+    return this.compact ? undefined : { isOpen: this.isExperimenting, isLinked: choice !== undefined, onToggle };
   }
 
   /** The button that crashes the working agent after `count` steps. */

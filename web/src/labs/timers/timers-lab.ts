@@ -232,7 +232,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
 
   get #experiment(): FoldState | undefined {
     const onToggle = (isOpen: boolean) => (this.isExperimenting = isOpen);
-    return this.compact ? undefined : { isOpen: this.isExperimenting, isLinked: this.mode.name === 'lease', hasFix: true, onToggle };
+    return this.compact ? undefined : { isOpen: this.isExperimenting, isLinked: this.mode.name === 'lease', onToggle };
   }
 
   #question(choice: Choice, screen: ScreenView): TemplateResult {

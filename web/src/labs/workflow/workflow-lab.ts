@@ -253,7 +253,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   }
 
   #experiment(isLinked: boolean): FoldState | undefined {
-    return this.compact ? undefined : { isOpen: this.isExperimentOpen, isLinked, hasFix: true, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) };
+    return this.compact ? undefined : { isOpen: this.isExperimentOpen, isLinked, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) };
   }
 
   #decisionStage(choice: Choice, { view }: TimeoutScreen): TemplateResult {

@@ -177,11 +177,11 @@ export class DecisionStep {
       ${isShowingFix && fold ? disclosure('decision-ending', fold.title, fold.content, this.#endingState) : nothing}`;
   }
 
-  /** An Experiment that has the fix follows the answer. One that a link opened stays open until the learner turns to the question. */
+  /** An Experiment shows the fix, so it follows the answer. One that a link opened stays open until the learner turns to the question. */
   #offeredExperiment<Facts>({ choice, experiment }: DecisionView<Facts>): FoldState | undefined {
     const hasTurned = choice.phase === 'start' || this.#newLink === linkOf(choice);
     this.#newLink = undefined;
-    if (!experiment?.hasFix || this.isAnswered(choice) || (experiment.isOpen && !hasTurned)) return experiment;
+    if (!experiment || experiment.hidesFix || this.isAnswered(choice) || (experiment.isOpen && !hasTurned)) return experiment;
     if (experiment.isOpen) queueMicrotask(() => experiment.onToggle(false));
     return undefined;
   }

@@ -18,7 +18,8 @@ export type View<Fields extends ViewFields = ViewFields> = {
   -readonly [Name in keyof Fields]?: { flag: boolean; number: number }[Fields[Name]] | undefined;
 };
 
-export function withView(link: string, view: View, version = 1): string {
+export function withView(link: string, view: View): string {
+  const version = view['dialed'] ? 2 : 1;
   const parts = Object.entries(view)
     .filter(([, value]) => value !== undefined && value !== false)
     .map(([name, value]) => (value === true ? name : `${name}${value}`));

@@ -174,7 +174,7 @@ export class TwoWorkers {
       this.#isExperimentOpen = isOpen;
       this.#host.requestUpdate();
     };
-    const fold = { isOpen: this.#isExperimentOpen, isLinked: choice !== undefined, hasFix: true, onToggle };
+    const fold = { isOpen: this.#isExperimentOpen, isLinked: choice !== undefined, onToggle };
     return html`<div class="simulation">${this.#picture(view)} ${this.#dock(view, options, { takeaway: { words, sources }, experiment: fold })}</div>
       ${compact || choice ? nothing : takeaway(words, text, sources)} ${experiment([this.#settings(view), options.tools], text, fold)}`;
   }
