@@ -43,6 +43,8 @@ for (const stop of Object.values(path).flat()) {
     };
     await page.setViewportSize(windows.laptop);
     await open(page, `${pageFile(stop.page)}${stop.entries ? `#${stop.entries[0]}` : ''}`);
+    // Only the flow lab offers it before the answer.
+    if (stop.page === 'flow') await openAndClose();
     await solve(page);
     await openAndClose();
     await page.setViewportSize(windows.phone);
