@@ -1,4 +1,4 @@
-// Thai phrases that readers found hard to follow are in none of the page's texts.
+// Thai phrases that a language model judged hard to follow are in none of the page's texts.
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { words as code } from '../../../web/src/labs/code/words.th.ts';

@@ -16,6 +16,9 @@ const codesIn = (list: string | null): string[] => (list ?? '').split('\n').filt
 /** The unverified codes stored under a key, one per line; none where storage is blocked. */
 export const storedCodes = (key: string): string => localStore.read(key) ?? '';
 
+/** The same codes as a list. */
+export const storedCodeList = (key: string): string[] => codesIn(storedCodes(key));
+
 export class Progress {
   /** Whether the last write succeeded. It fails in a sandboxed frame, and when storage is full. */
   #kept: boolean;

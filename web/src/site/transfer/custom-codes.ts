@@ -2,21 +2,19 @@
 import { exerciseOf } from '../../core/links.ts';
 import { localStore, storageKeys } from '../../core/storage.ts';
 import { markUnverified } from '../../ui/exercise/unverified-codes.ts';
-import { storedCodes } from '../../ui/progress.ts';
-
-const linesOf = (key: string): string[] => storedCodes(key).split('\n').filter(Boolean);
+import { storedCodeList } from '../../ui/progress.ts';
 
 export const isCustomCode = (code: string): boolean => code.startsWith('dlq1.custom-');
 
 export function storedCustomCodes(): string[] {
   const keys = localStore.keys().filter((key) => key.startsWith(storageKeys.customExercise('')));
-  return keys.sort().flatMap(linesOf).filter(isCustomCode);
+  return keys.sort().flatMap(storedCodeList).filter(isCustomCode);
 }
 
 /** An unverified code replaces nothing: it goes before the stored ones, and the exercise uses the last that is valid. */
 export function keepCustomCode(code: string): 'pending' | 'known' | 'unsaved' {
   const key = storageKeys.customExercise(exerciseOf(code));
-  const stored = linesOf(key);
+  const stored = storedCodeList(key);
   if (stored.includes(code)) return 'known';
   return markUnverified(code) && localStore.write(key, [code, ...stored].join('\n')) ? 'pending' : 'unsaved';
 }

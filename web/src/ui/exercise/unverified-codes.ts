@@ -1,8 +1,9 @@
 // The imported codes of authors' exercises that their exercise has not yet accepted. They are stored one per line.
 import { localStore, storageKeys } from '../../core/storage.ts';
 import type { Row } from '../../core/types/exercises.ts';
+import { storedCodeList } from '../progress.ts';
 
-export const unverifiedCodes = (): string[] => (localStore.read(storageKeys.unverifiedCodes) ?? '').split('\n').filter(Boolean);
+export const unverifiedCodes = (): string[] => storedCodeList(storageKeys.unverifiedCodes);
 
 const store = (codes: string[]): boolean => localStore.write(storageKeys.unverifiedCodes, codes.join('\n'));
 
