@@ -11,8 +11,10 @@ import storedCodes from '../../stored/completion-codes/1/every-exercise.json' wi
 import ownExercise from '../../stored/links/exercise/1/week-3.json' with { type: 'json' };
 import { faults } from '../axe.ts';
 import { forward, openHandIn } from '../exercise.ts';
-import { open } from '../stored-links.ts';
+import { open, restore } from '../stored-links.ts';
 
+/** Its checksum is right, but its one step solves nothing. */
+const UNSOLVED = 'dlq1.custom-week-3-36acf4cb280a.1.c..IhYiOSg';
 const LAST_TICK = storedCodes.levels.find((code) => code.includes('.last-tick.')) ?? '';
 
 /** Every key, for a learner without a course platform and for one with. */
@@ -119,8 +121,6 @@ test('a teacher’s own exercise is the headline of the hand-in, and counts once
 });
 
 test('an imported code of a teacher’s exercise is called solved only once that exercise has verified it', async ({ page }) => {
-  // Its checksum is right, but its one step solves nothing.
-  const unsolved = 'dlq1.custom-week-3-36acf4cb280a.1.c..IhYiOSg';
   const importAndOpenExercise = async (code: string) => {
     await open(page, `practice.html#1.progress.${code}`);
     await page.getByRole('button', { name: transfer.add }).first().click();
@@ -129,9 +129,17 @@ test('an imported code of a teacher’s exercise is called solved only once that
     await open(page, ownExercise.link);
     await open(page, 'practice.html#codes');
   };
-  await importAndOpenExercise(unsolved);
+  await importAndOpenExercise(UNSOLVED);
   await expect(page.locator('.total')).toContainText(marks.total(0, 7));
   await importAndOpenExercise(ownExercise.code);
   await expect(page.locator('.total')).toHaveText(`✓ ${marks.teachersOwn(1)}`);
   await expect(page.locator('.other-solved')).toHaveCount(0);
+});
+
+test('a stored code that its exercise rejects is no longer called solved', async ({ page }) => {
+  await open(page, 'practice.html#codes');
+  await restore(page, { [storageKeys.customExercise(UNSOLVED.split('.')[1] ?? '')]: UNSOLVED });
+  await open(page, ownExercise.link);
+  await open(page, 'practice.html#codes');
+  await expect(page.locator('.total')).toContainText(marks.total(0, 7));
 });

@@ -8,7 +8,7 @@ import { type Level, LevelsEngine, levels, type NamedLevel } from './levels-clie
 import type { Fault, Step } from '../../ui/lab.ts';
 import { type Levels, LevelsElement, type Standing } from '../../ui/exercise/levels-element.ts';
 import { saveAttempt, savedAttempt } from '../../ui/exercise/saved-attempt.ts';
-import { markVerified } from '../../ui/exercise/unverified-codes.ts';
+import { recordVerdicts } from '../../ui/exercise/unverified-codes.ts';
 import { checkTexts } from '../../labs/model-checker/words.en.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import { type CustomExercise, type ExerciseError, inEachLanguage, loadCustomExercise, loadLinkedExercise } from './custom/load.ts';
@@ -70,7 +70,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
     const own = inEachLanguage((language) => ({ [id]: story[language] }));
     const verify: typeof roster = (list) => {
       const rows = roster(list);
-      markVerified(rows);
+      recordVerdicts(rows);
       return rows;
     };
     return { place: storageKeys.customExercise(id), all: [named], stories: own, roster: verify, isCustom: true };
