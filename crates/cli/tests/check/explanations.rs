@@ -20,13 +20,15 @@ fn a_database_call_beside_an_open_transaction_is_named() {
 }
 
 #[test]
-fn no_format_shows_personal_data_from_an_error_unless_asked() {
+fn no_format_shows_personal_data_from_an_error_or_a_call_unless_asked() {
     let project = Project::new();
     project.write("a.py", "def handler(msg, api):\n raise KeyError('no \"user\" malee@example.com')\n");
     project.write("b.js", "export async function handler() { throw new Error('no malee@example.com'); }");
     project.write("c.py", "raise ValueError('no malee@example.com')\n");
+    project.write("d.py", "def handler(msg, api):\n api.db.get('malee@example.com')\n api.broker.ack()\n");
     for input in [
         &["a.py", "--task=inbox"][..],
+        &["d.py", "--task=inbox"],
         &["b.js", "--task=inbox"],
         &["a.py", "b.js", "--task=inbox", "--trust"],
         &["c.py", "--task=state-machine"],

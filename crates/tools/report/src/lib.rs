@@ -5,7 +5,7 @@
 //! # Decisions
 //!
 //! - **Text and Markdown are for people**, and are redacted unless [`Options::redact`] is off. So is every report of the cron
-//!   analyzer and the config checker, and an error's text in the code checker's JSON. Triage's JSON and the IDs in its CSV stay exact.
+//!   analyzer and the config checker, and the text of errors and calls in the code checker's JSON. Triage's JSON and the IDs in its CSV stay exact.
 //! - **Any format may be printed to a terminal**, so each escapes control characters in users' text.
 //! - **Messages are JSON files**, one per language, so the page can import them too.
 

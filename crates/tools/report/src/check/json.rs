@@ -1,4 +1,4 @@
-//! Writes a check's JSON, in which the text of the learner's errors is redacted.
+//! Writes a check's JSON, in which the text of the learner's errors and calls is redacted.
 
 use crate::{Options, write_json};
 use scanner::Scanner;
@@ -7,7 +7,7 @@ use serde_json::value::RawValue;
 use std::io::{self, Write};
 
 /// The members that have free text. Every other value stays exact, because programs compare it.
-const FREE_TEXT: [&str; 2] = ["\"message\"", "\"detail\""];
+const FREE_TEXT: [&str; 4] = ["\"message\"", "\"detail\"", "\"args\"", "\"result\""];
 
 /// It edits the JSON's text, since a `Value` would reorder the members and round large numbers.
 pub(super) fn write(document: &impl Serialize, options: Options, output: &mut dyn Write) -> io::Result<()> {
