@@ -26,8 +26,11 @@ fn no_format_shows_personal_data_from_an_error_or_a_call_unless_asked() {
     project.write("b.js", "export async function handler() { throw new Error('no malee@example.com'); }");
     project.write("c.py", "raise ValueError('no malee@example.com')\n");
     project.write("d.py", "def handler(msg, api):\n api.db.get('malee@example.com')\n api.broker.ack()\n");
+    let returning = "'INSERT INTO processed_messages (id) VALUES (%s) RETURNING id', ['malee@example.com']";
+    project.write("e.py", &format!("def handle_message(conn, msg):\n conn.cursor().execute({returning})\n"));
     for input in [
         &["a.py", "--task=inbox"][..],
+        &["e.py", "--task=inbox-sql"],
         &["d.py", "--task=inbox"],
         &["b.js", "--task=inbox"],
         &["a.py", "b.js", "--task=inbox", "--trust"],
