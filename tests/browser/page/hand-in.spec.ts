@@ -11,6 +11,8 @@ import storedCodes from '../../stored/completion-codes/1/every-exercise.json' wi
 import ownExercise from '../../stored/links/exercise/1/week-3.json' with { type: 'json' };
 import { faults } from '../axe.ts';
 import { forward, openHandIn } from '../exercise.ts';
+import { Lab } from '../lab.ts';
+import { step } from '../solvers/dlq.ts';
 import { open, restore } from '../stored-links.ts';
 
 /** Its checksum is right, but its one step solves nothing. */
@@ -110,7 +112,8 @@ test('a teacher’s own exercise is the headline of the hand-in, and counts once
   const key = storageKeys.customExercise(code.split('.')[1] ?? '');
   const showWith = async (entries: object) => {
     await page.evaluate((all) => void Object.assign(localStorage, all), entries);
-    await page.reload();
+    await open(page, ownExercise.link);
+    await open(page, 'practice.html#codes');
   };
   await page.goto('./practice.html?lang=en#codes');
   await showWith({ [key]: code });
@@ -136,10 +139,20 @@ test('an imported code of a teacher’s exercise is called solved only once that
   await expect(page.locator('.other-solved')).toHaveCount(0);
 });
 
-test('a stored code that its exercise rejects is no longer called solved', async ({ page }) => {
+test('a stored code that solves nothing is not called solved, before or after its exercise is opened', async ({ page }) => {
   await open(page, 'practice.html#codes');
   await restore(page, { [storageKeys.customExercise(UNSOLVED.split('.')[1] ?? '')]: UNSOLVED });
+  await open(page, 'practice.html#codes');
+  await expect(page.locator('.total')).toContainText(marks.total(0, 7));
   await open(page, ownExercise.link);
   await open(page, 'practice.html#codes');
   await expect(page.locator('.total')).toContainText(marks.total(0, 7));
+});
+
+test('solving a teacher’s exercise makes it the headline at once', async ({ page }) => {
+  await open(page, ownExercise.link);
+  for (const one of ['s1-2', 'a', 'f', 'd', 'k']) await step(new Lab(page, 'en'), one);
+  await expect(page.locator('.hand-in summary')).toBeAttached();
+  await open(page, 'practice.html#codes');
+  await expect(page.locator('.total')).toHaveText(`✓ ${marks.teachersOwn(1)}`);
 });

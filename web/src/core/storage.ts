@@ -55,8 +55,8 @@ export const storageKeys = {
   student: 'dlq-lab-student-v1',
   /** The first answer to each case of the lifecycle lab. */
   tourAnswers: 'dlq-lab-tour',
-  /** Imported codes that their author's exercise has not accepted yet. */
-  unverifiedCodes: 'dlq-lab-unverified-v1',
+  /** The codes that an author's exercise has accepted. Only these make the hand-in call it solved. */
+  verifiedCodes: 'dlq-lab-verified-v1',
   /** Whether the lifecycle lab's cases were finished or left. In `sessionStorage`: the open case. */
   tourPosition: 'dlq-lab-story',
 } as const;

@@ -8,7 +8,7 @@ import { type Level, LevelsEngine, levels, type NamedLevel } from './levels-clie
 import type { Fault, Step } from '../../ui/lab.ts';
 import { type Levels, LevelsElement, type Standing } from '../../ui/exercise/levels-element.ts';
 import { saveAttempt, savedAttempt } from '../../ui/exercise/saved-attempt.ts';
-import { recordVerdicts } from '../../ui/exercise/unverified-codes.ts';
+import { recordVerified } from '../../ui/exercise/verified-codes.ts';
 import { checkTexts } from '../../labs/model-checker/words.en.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import { type CustomExercise, type ExerciseError, inEachLanguage, loadCustomExercise, loadLinkedExercise } from './custom/load.ts';
@@ -68,12 +68,10 @@ export class LevelsLabElement extends LevelsElement<Level> {
     if (!custom) return { place: storageKey, all: levels, stories, roster };
     const { id, named, story } = custom;
     const own = inEachLanguage((language) => ({ [id]: story[language] }));
-    const verify: typeof roster = (list) => {
-      const rows = roster(list);
-      recordVerdicts(rows);
-      return rows;
-    };
-    return { place: storageKeys.customExercise(id), all: [named], stories: own, roster: verify, isCustom: true };
+    // The event has the codes that were replayed or earned here. A course platform keeps its learners' codes itself.
+    if (this.learner === undefined)
+      this.addEventListener('dlq-lab-progress', (event) => recordVerified((event as CustomEvent<{ codes: string[] }>).detail.codes));
+    return { place: storageKeys.customExercise(id), all: [named], stories: own, roster, isCustom: true };
   }
 
   /** The exercise stays in the address, so that a reload opens it again. */

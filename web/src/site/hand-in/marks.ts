@@ -1,7 +1,7 @@
 // The marks that the gradebook will credit, with the missing ones first.
 import { html, nothing, type TemplateResult } from 'lit';
 import { exerciseOf } from '../../core/links.ts';
-import { unverifiedCodes } from '../../ui/exercise/unverified-codes.ts';
+import { verifiedCodes } from '../../ui/exercise/verified-codes.ts';
 import { assigned, courseExercises } from '../assigned.ts';
 import { type Exercise, exercisesOf } from '../completion.ts';
 import type { SiteContext } from '../context.ts';
@@ -41,11 +41,11 @@ function card(site: SiteContext, title: string, exercises: Exercise[]): Template
   </section>`;
 }
 
-/** How many of a teacher's own exercises are solved, and how many more have only an imported code. */
+/** How many of a teacher's own exercises are solved, and how many more have a code that they have not accepted. */
 function ownExercises(): Record<'solved' | 'unverified', number> {
-  const [codes, unverified] = [storedCustomCodes(), unverifiedCodes()];
+  const [codes, verified] = [storedCustomCodes(), verifiedCodes()];
   const count = (some: string[]): number => new Set(some.map(exerciseOf)).size;
-  const solved = count(codes.filter((code) => !unverified.includes(code)));
+  const solved = count(codes.filter((code) => verified.includes(code)));
   return { solved, unverified: count(codes) - solved };
 }
 

@@ -1,7 +1,6 @@
 // The stored codes of authors' exercises. Only the exercise itself can verify one, which it does whenever it is opened.
 import { exerciseOf } from '../../core/links.ts';
 import { localStore, storageKeys } from '../../core/storage.ts';
-import { markUnverified } from '../../ui/exercise/unverified-codes.ts';
 import { storedCodeList } from '../../ui/progress.ts';
 
 export const isCustomCode = (code: string): boolean => code.startsWith('dlq1.custom-');
@@ -16,5 +15,5 @@ export function keepCustomCode(code: string): 'pending' | 'known' | 'unsaved' {
   const key = storageKeys.customExercise(exerciseOf(code));
   const stored = storedCodeList(key);
   if (stored.includes(code)) return 'known';
-  return markUnverified(code) && localStore.write(key, [code, ...stored].join('\n')) ? 'pending' : 'unsaved';
+  return localStore.write(key, [code, ...stored].join('\n')) ? 'pending' : 'unsaved';
 }
