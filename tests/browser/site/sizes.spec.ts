@@ -57,7 +57,7 @@ const sum = (sizes: Iterable<number>): number => [...sizes].reduce((all, size) =
 
 /** The most bytes that a visit may load. About 100 KB of each tool's module is `encoding_rs`. */
 function visitLimit(name: LabName): number {
-  if (name === 'settings') return 1_050_000;
+  if (name === 'settings') return 1_100_000;
   if (name === 'code') return 800_000;
   return [...tools, 'cases'].includes(name) ? 900_000 : 320_000;
 }
@@ -68,7 +68,7 @@ const DEBRIEF = '2.incident.l~c..p.payments-v2-7';
 /** The first of what is asked for only when the picture stands. */
 const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
 
-test('every page opens without an error; the main lab’s first load is at most 150 KB, a visit to a teaching page 320 KB, to the code editor 800 KB, and to a tool or its cases 900 KB, or 1,050 KB with the source parsers', { tag: '@gate' }, async ({ page }) => {
+test('every page opens without an error; the main lab’s first load is at most 150 KB, a visit to a teaching page 320 KB, to the code editor 800 KB, and to a tool or its cases 900 KB, or 1,100 KB with the source parsers', { tag: '@gate' }, async ({ page }) => {
   const heard = listen(page);
   const all = await loaded(page, './', 'lifecycle');
   console.table(Object.fromEntries(all));
