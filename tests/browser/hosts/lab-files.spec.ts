@@ -45,3 +45,32 @@ for (const type of ['text/html', 'text/html; charset=windows-874']) {
     await expect(page.locator('[data-verdict=failed]')).toContainText('ยังไม่ผ่าน');
   });
 }
+
+/** Another build has its own table of chunks, and other digests. The frame's policy would refuse the changed script. */
+const asEarlierBuild = (file: string): string =>
+  file
+    .replace(/Symbol\.for\('dlq-lab /g, '$&earlier')
+    .replace(/(sha384-[\w+/]{52})[\w+/]{12}/g, '$1AAAAAAAAAAAA')
+    .replace(/<meta\s+http-equiv="Content-Security-Policy"[^>]*>/, '');
+
+for (const [host, address] of Object.entries({ element: '/', frame: '/embed.html?lang=en' })) {
+  test(`after a new build is published, the ${host} of an open page says to reload, and that works despite the cache`, async ({
+    page,
+    elsewhere,
+  }) => {
+    const cached = (file: string, body = built(file).body) => ({ ...built(file), body, headers: { 'cache-control': 'max-age=600' } });
+    const current = { '/dlq-lab.js': cached('dlq-lab.js'), '/embed.html': cached('embed.html'), '/labs/flow.js': cached('labs/flow.js') };
+    const earlier = (file: string) => cached(file, asEarlierBuild(`${built(file).body}`));
+    const answers = { ...current, '/dlq-lab.js': earlier('dlq-lab.js'), '/embed.html': earlier('embed.html'), '/': hostPage(element('')) };
+    await page.goto(`${await elsewhere.serve(answers)}${address}`);
+    await whole(page);
+    Object.assign(answers, current);
+    const mountFlow = () => page.locator('dlq-lab').evaluate((lab) => Object.assign(lab, { lab: 'flow', start: 'poison' }));
+    await mountFlow();
+    await expect(page.locator('.trouble [role=alert]')).toHaveText(chrome.outdated);
+    await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: chrome.reload }).click()]);
+    await whole(page);
+    await mountFlow();
+    await expect(page.locator('[data-cause]').first()).toBeVisible();
+  });
+}

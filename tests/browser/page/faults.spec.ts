@@ -88,7 +88,7 @@ const told = (page: Page) =>
 
 const errors = (page: Page) => page.evaluate(() => (window as unknown as { errors: unknown[] }).errors);
 
-test('a core that does not load says what to ask for, in every kind of lab', async ({ page }) => {
+test('a core that does not load offers another attempt, and says what to ask for, in every kind of lab', async ({ page }) => {
   await page.route('**/*.wasm', (route) => route.abort());
   await page.addInitScript(() => document.addEventListener('dlq-lab-error', (event) => {
     const { code } = (event as CustomEvent<{ code: string }>).detail;
@@ -98,9 +98,10 @@ test('a core that does not load says what to ask for, in every kind of lab', asy
   // In the page, in a worker, among exercises, and in a tool.
   for (const lab of ['lifecycle', 'check', 'levels', 'settings'] as const) {
     await page.goto(pageFile(lab));
-    const alert = page.locator(`dlq-lab[lab=${lab}]`).getByRole('alert');
-    await expect(alert, lab).toContainText(chrome.failed);
-    await expect(alert).toContainText(chrome.failedNext);
+    const notice = page.locator(`dlq-lab[lab=${lab}] .trouble`);
+    await expect(notice.getByRole('alert'), lab).toHaveText(chrome.notDownloadedOnSite);
+    await expect(notice.getByRole('button')).toHaveText(chrome.tryAgain);
+    await expect(notice.locator('details')).toContainText(chrome.failedNext);
     await expect(page.locator('html')).toHaveAttribute('data-told', 'failed');
     await expect(page.getByText(chrome.loading)).toHaveCount(0);
   }
@@ -128,6 +129,19 @@ for (const [tool, input, place, result] of [
     await expect(field).toHaveValue(input);
     // Triage moves the focus to its result.
     if (tool !== 'bench') await expect(field).toBeFocused();
+  });
+}
+
+for (const file of ['*-worker-*.js', '*.wasm']) {
+  test(`a tool keeps its input when ${file} is tried again`, async ({ page }) => {
+    await page.route(`**/assets/${file}`, (route) => route.abort(), { times: 1 });
+    await page.goto(pageFile('crontab'));
+    const field = page.locator('.paste textarea');
+    await replace(field, '0 3 * * * /srv/early\n');
+    await page.getByRole('button', { name: texts.en.chrome.tryAgain }).click();
+    await expect(page.locator('.summary')).toContainText('/srv/early');
+    await expect(field).toHaveValue('0 3 * * * /srv/early\n');
+    await expect(page.locator('.trouble')).toHaveCount(0);
   });
 }
 

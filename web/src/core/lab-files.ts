@@ -7,7 +7,10 @@ import type { LabId } from './manifest.ts';
 import { trusted } from './trusted.ts';
 
 /** A lab's file is missing, blocked or from another build. The message is its address. */
-export class MissingLabFile extends Error {}
+export class MissingLabFile extends Error {
+  /** The file arrived, so another attempt with this page's script would fail in the same way. */
+  isOfAnotherBuild = false;
+}
 
 const pending = new Map<string, Promise<unknown>>();
 
@@ -20,14 +23,23 @@ function afterPageScripts(): Promise<unknown> {
   });
 }
 
-function runScript({ path, integrity }: LabFile, { url, file }: Form): Promise<unknown> {
+/** The query keeps a cached file of an earlier build out. */
+const addressOf = ({ path, integrity }: LabFile, { url }: Form): string =>
+  `${new URL(path, url)}?${encodeURIComponent(integrity.slice(-12))}`;
+
+/** A script with a wrong digest fails like one that never came. Only the browser's record of the request tells them apart. */
+function hasArrived(address: string): boolean {
+  const requests = performance.getEntriesByName(address) as PerformanceResourceTiming[];
+  return requests.at(-1)?.responseStatus === 200;
+}
+
+function runScript(file: LabFile, form: Form): Promise<unknown> {
   const script = document.createElement('script');
   // A classic script is otherwise decoded like its page, which may not be in UTF-8.
   script.setAttribute('charset', 'utf-8');
   // A pinned module pins its labs too. Browsers check a digest only with CORS, which a module needs anyway and a frame lacks.
-  if (file.endsWith('.js')) Object.assign(script, { integrity, crossOrigin: 'anonymous' });
-  // The query keeps a cached file of an earlier build out.
-  script.src = trusted(`${new URL(path, url)}?${encodeURIComponent(integrity.slice(-12))}`);
+  if (form.file.endsWith('.js')) Object.assign(script, { integrity: file.integrity, crossOrigin: 'anonymous' });
+  script.src = trusted(addressOf(file, form));
   const done = new Promise((resolve, reject) => {
     script.addEventListener('load', resolve);
     script.addEventListener('error', reject);
@@ -42,9 +54,18 @@ async function loadFile(file: LabFile, form: Form): Promise<void> {
   if (isLoaded()) return;
   const loading = pending.get(file.path) ?? file.load?.() ?? runScript(file, form);
   pending.set(file.path, loading);
-  await Promise.allSettled([loading]);
+  const [{ status }] = await Promise.allSettled([loading]);
   pending.delete(file.path);
-  if (!isLoaded()) throw new MissingLabFile(file.load ? `dlq-lab/${file.path}` : new URL(file.path, form.url).href);
+  if (isLoaded()) return;
+  const missing = new MissingLabFile(file.load ? `dlq-lab/${file.path}` : new URL(file.path, form.url).href);
+  missing.isOfAnotherBuild = status === 'fulfilled' || hasArrived(addressOf(file, form));
+  throw missing;
+}
+
+/** A reload alone can take the earlier build's module from the cache again. A frame has its script inside its page. */
+export async function reloadWithCurrentScript(): Promise<void> {
+  if (form?.file.endsWith('.js')) await Promise.allSettled([fetch(form.url, { cache: 'reload' }).then((response) => response.blob())]);
+  location.reload();
 }
 
 /** Makes a lab's module importable; throws {@link MissingLabFile}. */

@@ -26,6 +26,8 @@ export class Remote<Methods, Progress = never> {
   onProgress: (progress: Progress) => void;
   readonly #url: () => string;
   #worker: Worker;
+  /** Set if the worker's script did not load, so that it would never answer. */
+  #notLoaded: NotLoaded | undefined;
   #id = 0;
   readonly #waiting = new Map<number, Waiting>();
 
@@ -37,9 +39,14 @@ export class Remote<Methods, Progress = never> {
 
   #start(): Worker {
     const worker = startWorker(this.#url());
+    this.#notLoaded = undefined;
     worker.addEventListener('message', ({ data }: MessageEvent<Reply | Progress>) => this.#hear(data));
     // A worker whose script does not load has no other voice.
-    worker.addEventListener('error', ({ message }) => this.#giveUp(new NotLoaded(message)));
+    worker.addEventListener('error', (event) => {
+      const error = new NotLoaded(event.message);
+      if (!(event instanceof ErrorEvent)) this.#notLoaded = error;
+      this.#giveUp(error);
+    });
     pendingWork.add(this.#waiting);
     return worker;
   }
@@ -59,6 +66,7 @@ export class Remote<Methods, Progress = never> {
   }
 
   #send(method: string, args: unknown[]): Promise<unknown> {
+    if (this.#notLoaded) return Promise.reject(this.#notLoaded);
     this.#id += 1;
     const id = this.#id;
     return new Promise((done, failed) => {

@@ -118,7 +118,8 @@ class OverviewPage implements TeachActions {
   #screen(site: SiteContext): Screen {
     const [page, completion, fragment] = [this.#page, this.#completion, location.hash.slice(1)];
     const words = overviewTexts[site.language];
-    const retry = page === 'teach' ? nothing : html`<button @click=${this.#refresh}>${words.retry}</button>`;
+    // A browser remembers a failed import until the page is loaded again. A teacher would lose what they have pasted.
+    const retry = page === 'teach' ? nothing : html`<button @click=${() => location.reload()}>${words.retry}</button>`;
     const error = this.#error
       ? html`<p class="site-card" role="alert">${words.verifierFailed} <code>${this.#error}</code> ${retry}</p>`
       : nothing;

@@ -84,6 +84,13 @@ export const chromeStyles = css`
     border-inline-start: 6px solid var(--held);
     border-radius: 10px;
   }
+  /* The lab below it may be usable, and scrolls. */
+  .trouble.site-file {
+    position: sticky;
+    top: 0;
+    z-index: 3;
+    padding-block: 0.5rem 0;
+  }
   .trouble:has(button) p {
     margin: 0 0 0.5rem;
   }

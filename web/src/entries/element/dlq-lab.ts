@@ -3,7 +3,7 @@ import elements from 'virtual:elements';
 import { html, LitElement, nothing, type PropertyValues, render, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { chromeStyles } from './chrome.ts';
-import { type Trouble, troubleNotice } from './trouble.ts';
+import { failureToLoad, type Trouble, troubleNotice } from './trouble.ts';
 import { form } from '../../core/form.ts';
 import { isExerciseLink } from '../../core/links.ts';
 import { track } from '../../core/pending-work.ts';
@@ -234,7 +234,8 @@ export class DlqLab extends LitElement {
     const given: Partial<LabElement> = { ...this.#settings, kind: this.#known && manifests[this.#known].kind, level, exercise: this.exercise || undefined, solved, learner, subject, predicting: predict, start: { link }, kept, isNested: this.isNested, layout: this.layout };
     const lab = Object.assign(document.createElement(tag) as LabElement, given);
     lab.addEventListener('dlq-lab-step', () => {
-      this.trouble = undefined;
+      // What the site's page lacks is still missing after a step.
+      if (this.trouble?.kind !== 'site-file') this.trouble = undefined;
     });
     lab.addEventListener('dlq-lab-entry', () => this.onEntry?.());
     let isStanding = false;
@@ -257,15 +258,18 @@ export class DlqLab extends LitElement {
 
   /** Loads the course's navigation. The lab stays usable if that fails. */
   async #complete(): Promise<void> {
-    await Promise.allSettled([this.beforeReady?.()]);
+    try {
+      await this.beforeReady?.();
+    } catch (error) {
+      this.trouble ??= failureToLoad({ error, link: '' });
+    }
     this.isComplete = true;
   }
 
   #tell(kind: 'failed' | 'crashed', fault: Fault): void {
     const { error, link } = fault;
     const isMissing = error instanceof MissingLabFile;
-    const retry = isMissing ? () => this.#retry(fault) : undefined;
-    this.trouble = { kind, fault: isMissing ? error.message : String(error), link, retry };
+    this.trouble = kind === 'failed' ? failureToLoad(fault, () => this.#retry(fault)) : { kind, fault: String(error), link };
     if (kind === 'failed') void this.#complete();
     if ('kept' in fault && this.within) {
       // The fresh lab must not be led to the same fault.

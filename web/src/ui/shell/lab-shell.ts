@@ -228,16 +228,30 @@ export abstract class LabShell extends LitElement {
       await this.boot();
       this.phase = 'shown';
       await this.updateComplete;
+    } catch (error) {
+      this.phase = this.phase === 'loading' ? 'failed' : 'ready';
+      tell.failed(this, error);
+      return;
+    }
+    await this.finishLoading();
+  }
+
+  /** Loads the rest, and emits the ready event. The lab is on screen, and stays usable if this fails. */
+  protected async finishLoading(): Promise<void> {
+    try {
       await Promise.all([this.bootRest(), import('./share-dialog.ts'), loadDefinitions()]);
       this.phase = 'ready';
       await this.updateComplete;
       if (!this.#hasReportedLink) this.setLink('');
       tell.ready(this);
     } catch (error) {
-      // A lab that is already on screen stays usable.
-      this.phase = this.phase === 'loading' ? 'failed' : 'ready';
-      tell.failed(this, error);
+      this.phase = 'ready';
+      this.reportFailure(error);
     }
+  }
+
+  protected reportFailure(error: unknown): void {
+    tell.failed(this, error);
   }
 
   /** Whether these changes can cause a step that is not the learner's. */

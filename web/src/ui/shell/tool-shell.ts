@@ -22,7 +22,19 @@ export abstract class ToolShell extends LabShell {
   /** Reports that the core did not load. */
   protected fail(error: unknown): void {
     if (this.isLoading) this.#loadError = error;
-    else tell.failed(this, error);
+    else this.reportFailure(error);
+  }
+
+  /** Another attempt starts only a new worker, so that the input stays. */
+  protected override reportFailure(error: unknown): void {
+    tell.failed(this, error, () => {
+      this.disconnect();
+      this.isLoading = true;
+      this.#loadError = undefined;
+      this.#firstResult = undefined;
+      this.#startWorker();
+      void this.finishLoading();
+    });
   }
 
   /** Opens the link in `start`. A tool without a link format has none to open. */
@@ -50,6 +62,10 @@ export abstract class ToolShell extends LabShell {
 
   override connectedCallback(): void {
     super.connectedCallback();
+    this.#startWorker();
+  }
+
+  #startWorker(): void {
     // A stopped worker never answers, so after a move the first result comes from its successor.
     this.#firstResult ??= new Promise((resolve) => {
       this.#resolveFirst = resolve;
