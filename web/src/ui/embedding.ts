@@ -56,6 +56,11 @@ export interface Embedding {
 /** What is done in the preview is not done in the lab around it. */
 const keepWithin = (event: Event) => event.stopPropagation();
 
+const DRILLS = ['incident', 'incident-v2'];
+
+/** A learner's first answer decides the mark in these labs, so their preview can neither use it up nor try the answers. */
+const FIRST_ANSWER_COUNTS = [...DRILLS, 'cases'];
+
 export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isCompact' | 'selfStudy'>, text: ToolsText): TemplateResult {
   const { kind, isCompact, isPreviewed, copied } = embedding;
   const { embed: words, share } = text;
@@ -63,6 +68,9 @@ export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isComp
   const folder = snippetFolder();
   if (!folder) return html`<p class="note">${words.unpublished}</p>`;
   const code = kind === 'link' ? linkSnippet(pageAddress(lab, start || level, language), 'DLQ Lab') : embedSnippet(kind, { ...shared, isCompact, python: lab === 'code' }, folder);
+  const isInert = FIRST_ANSWER_COUNTS.includes(lab);
+  // A drill stores its run when it opens. For a learner without an ID, it neither reads nor writes storage.
+  const learner = DRILLS.includes(lab) ? '' : undefined;
   const press = (event: Event) => {
     const field = (event.currentTarget as HTMLElement).closest('.embedding')?.querySelector('textarea');
     if (field) embedding.copy(field);
@@ -98,7 +106,8 @@ export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isComp
           @dlq-lab-play=${keepWithin}
           @dlq-lab-error=${keepWithin}
         >
-          <dlq-lab lab=${lab} lang=${language} bare ?compact=${isCompact} level=${level} start=${start}></dlq-lab>
+          ${isInert ? html`<p class="note">${words.inertPreview}</p>` : nothing}
+          <dlq-lab lab=${lab} lang=${language} bare ?compact=${isCompact} level=${level} start=${start} ?inert=${isInert} .learner=${learner}></dlq-lab>
         </div>`
       : nothing}
   </section>`;

@@ -176,6 +176,7 @@ export const words = {
     copy: 'Copy the HTML',
     copied: 'The HTML is copied.',
     preview: 'Preview',
+    inertPreview: 'This preview cannot be played, because your first answer counts.',
   },
   record: {
     operationId: 'Operation ID',

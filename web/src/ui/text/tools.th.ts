@@ -176,6 +176,7 @@ export const words: ToolsWords = {
     copy: 'คัดลอก HTML',
     copied: 'คัดลอก HTML แล้ว',
     preview: 'ดูตัวอย่าง',
+    inertPreview: 'ตัวอย่างนี้กดเล่นไม่ได้ เพราะคำตอบแรกของคุณมีผลต่อคะแนน',
   },
   record: {
     operationId: 'operation ID',
