@@ -322,7 +322,7 @@ test('with blocked storage, the page warns and keeps drafts while it is open', a
   );
   await opened('inbox');
   await write(page, '// mine');
-  await expect(page.getByRole('alert')).toHaveText(words.unsaved);
+  await expect(page.locator('.unsaved p')).toHaveText([texts.en.unsaved.notSaved, texts.en.unsaved.copyDraft]);
   await pick(page, 'state-machine');
   await expect(editor(page)).toContainText('receiveCycle');
   await turnTo(page, 'inbox');

@@ -86,6 +86,6 @@ test('storage that is forbidden: the levels work, and say that nothing is kept',
   await page.goto(`${course}/`);
   const frame = page.frameLocator('iframe');
   await frame.locator('[data-action=receive_cycle]').press('Enter');
-  await expect(frame.getByText('Browser storage is blocked')).toBeVisible();
+  await expect(frame.getByText(texts.en.unsaved.notSaved)).toBeVisible();
   expect(elsewhere.said).toEqual([]);
 });

@@ -13,6 +13,7 @@ import { faults } from '../axe.ts';
 import { forward, openHandIn } from '../exercise.ts';
 import { Lab } from '../lab.ts';
 import { step } from '../solvers/dlq.ts';
+import { windows } from '../stop-window.ts';
 import { open, restore } from '../stored-links.ts';
 
 /** Its checksum is right, but its one step solves nothing. */
@@ -156,3 +157,22 @@ test('solving a teacher’s exercise makes it the headline at once', async ({ pa
   await open(page, 'practice.html#codes');
   await expect(page.locator('.total')).toHaveText(`✓ ${marks.teachersOwn(1)}`);
 });
+
+for (const isStored of [true, false]) {
+  test(`on a phone, Hand in is the main button of a teacher’s solved exercise, whose code is ${isStored ? '' : 'not '}stored`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(windows.phone);
+    if (!isStored) await page.addInitScript('Storage.prototype.setItem = () => { throw new Error("full"); }');
+    await open(page, ownExercise.link);
+    for (const one of ['s1-2', 'a', 'f', 'd', 'k']) await step(new Lab(page, 'en'), one);
+    await expect(forward(page)).toHaveText(levels.handIn);
+    await expect(forward(page)).toBeInViewport({ ratio: 1 });
+    await forward(page).click();
+    await expect(page.getByLabel(words.student.name)).toBeInViewport({ ratio: 1 });
+    await page.getByLabel(words.student.name).fill('Malee');
+    await page.getByLabel(words.student.id).fill('6501');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('textbox', { name: words.field })).toHaveValue(/^dlqh1\./);
+  });
+}

@@ -239,6 +239,6 @@ test('where nothing may be kept, the page says so and goes on', async ({ page, l
   const lab = await level('first-contact');
   await page.getByText(levelsTexts.en.solvedOf(0, levels.length)).click();
   await step(lab, 'c');
-  await expect(page.getByText(levelsTexts.en.notKept)).toBeVisible();
+  await expect(page.getByText(lab.text.unsaved.notSaved)).toBeVisible();
   await expect(page.getByText(levelsTexts.en.solvedOf(1, levels.length))).toBeVisible();
 });

@@ -3,46 +3,10 @@ import type { Locator, Page } from '@playwright/test';
 import { forward } from '../exercise.ts';
 import { expect, moving, test, whole } from '../lab.ts';
 import { openConsole } from '../quiz-player.ts';
+import { type Heard, listen } from '../screen-reader.ts';
 import { windows } from '../stop-window.ts';
 
-interface Heard {
-  /** What live regions have exposed since the focus last moved, which would have cut it off. */
-  said: string[];
-  /** Changes to exposed text, anywhere. */
-  changes: number;
-}
-
 declare const heard: Heard;
-
-/** Runs before the page starts. */
-function listen(): void {
-  const heard: Heard = { said: [], changes: 0 };
-  Object.assign(window, { heard });
-  const around = (it: Element | undefined): Element[] =>
-    it ? [it, ...around(it.assignedSlot ?? it.parentElement ?? (it.getRootNode() as ShadowRoot).host)] : [];
-  const observer = new MutationObserver((records) => {
-    const regions = new Set<Element>();
-    for (const { target } of records) {
-      const chain = around(target instanceof Element ? target : (target.parentElement ?? undefined));
-      if (!target.isConnected || chain.some((it) => it.ariaHidden === 'true')) continue;
-      heard.changes += 1;
-      const region = chain.find((it) => it.matches('[aria-live], [role=status]'));
-      if (region && region.ariaLive !== 'off' && !region.querySelector('[aria-hidden=true]:not(svg)')) regions.add(region);
-    }
-    const textOf = (it: Element) => it.querySelector('[data-label]')?.getAttribute('data-label') ?? it.textContent;
-    heard.said.push(...[...regions].map((it) => textOf(it).replace(/\s+/g, ' ').trim()).filter(Boolean));
-  });
-  const observe = <Root extends Node>(root: Root): Root => {
-    observer.observe(root, { subtree: true, childList: true, characterData: true, attributeFilter: ['aria-hidden'] });
-    root.addEventListener('focusin', () => heard.said.splice(0));
-    return root;
-  };
-  const { attachShadow } = Element.prototype;
-  Element.prototype.attachShadow = function (options) {
-    return observe(attachShadow.call(this, options));
-  };
-  observe(document);
-}
 
 /** After Enter on `control`, exactly these are said, in this order. */
 async function expectSaid(control: Locator, ...sentences: RegExp[]): Promise<void> {

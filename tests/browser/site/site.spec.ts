@@ -224,7 +224,7 @@ test('the checklist follows other tabs, survives a reload, and is copied and dow
 });
 
 test('the checklist warns while its answers cannot be stored, and keeps them', async ({ page }) => {
-  const { rows, notSaved } = course.checklist;
+  const { rows } = course.checklist;
   await page.goto('./learn.html#checklist');
   await page.evaluate(() => {
     for (let size = 2 ** 23; size >= 1; size /= 2) {
@@ -236,11 +236,11 @@ test('the checklist warns while its answers cannot be stored, and keeps them', a
     }
   });
   await page.getByLabel(rows.choice).fill('a log, for replay');
-  await expect(page.getByRole('alert')).toHaveText(notSaved);
-  await expect(page.getByRole('alert')).toBeInViewport();
+  await expect(page.locator('.unsaved p')).toHaveText([texts.en.unsaved.notSaved, texts.en.unsaved.copyDraft]);
+  await expect(page.locator('.unsaved')).toBeInViewport();
   await page.evaluate(() => localStorage.clear());
   await page.getByLabel(rows.dead).fill('on call');
-  await expect(page.getByRole('alert')).toHaveCount(0);
+  await expect(page.locator('.unsaved')).toHaveCount(0);
   await page.reload();
   await expect(page.getByLabel(rows.choice)).toHaveValue('a log, for replay');
 });

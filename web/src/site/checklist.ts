@@ -8,8 +8,11 @@ import type { Scene } from '../core/types/flow.ts';
 import { type Copied, copy } from '../ui/clipboard.ts';
 import { download } from '../ui/download.ts';
 import { glossaryTexts, type Term } from '../ui/glossary/words.en.ts';
-import { hasFailedWrite, keepTexts, keptTexts } from '../ui/kept-texts.ts';
+import { keptTexts } from '../ui/kept-texts.ts';
+import { unsavedNotice } from '../ui/saving/notice.ts';
+import { saveFields } from '../ui/saving/save-work.ts';
 import { withoutJoiners } from '../ui/text/joiners.ts';
+import { texts } from '../ui/text/language.ts';
 import type { SiteContext } from './context.ts';
 import { termHref } from './glossary.ts';
 import { namesIn } from './lab-names.ts';
@@ -87,7 +90,7 @@ export function checklist(site: SiteContext, redraw: () => void): TemplateResult
   const words = courseTexts[site.language].checklist;
   const items = itemsOf(site);
   const save = (row: Row) => (event: Event) => {
-    keepTexts(STORAGE_KEY, { [row]: [(event.target as HTMLInputElement).value] });
+    saveFields(undefined, STORAGE_KEY, { [row]: [(event.target as HTMLInputElement).value] }, { isDraft: true });
     copied = undefined;
     redraw();
   };
@@ -108,7 +111,7 @@ export function checklist(site: SiteContext, redraw: () => void): TemplateResult
     <ul class="checklist">${items.slice(starts[index], starts[index + 1]).map(item)}</ul>
   </section>`;
   return html`${groupStarts.map(group)}
-    ${hasFailedWrite(STORAGE_KEY) ? html`<p class="storage-warning" role="alert">${words.notSaved}</p>` : nothing}
+    ${unsavedNotice(texts[site.language])}
     <div class="summary">
       <button @click=${() => download('production-checklist.md', 'text/markdown', markdown(site))}>${words.download}</button>
       <button @click=${copyAll}>${words.copy}</button>

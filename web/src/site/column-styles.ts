@@ -12,8 +12,12 @@ export const columnStyles = css`
     /* In a tall window, the forward button stays level with the picture's end. */
     max-height: 45rem;
     padding: 0 0 var(--space-4);
+    & .unsaved {
+      margin-inline: var(--gutter);
+    }
     & .messages {
       position: relative;
+      order: -2;
       display: flex;
       flex-direction: column;
       gap: var(--space-3);

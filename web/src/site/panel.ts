@@ -31,6 +31,10 @@ const own = css`
     padding: 0.4rem var(--gutter) 0.5rem;
     border: 0;
   }
+  /* The panel grows upward, so nothing moves when it appears. */
+  .dock .unsaved {
+    order: -1;
+  }
   .dock .messages {
     flex: 1 1 auto;
     min-height: 0;

@@ -5,9 +5,10 @@ import { FirstAnswers } from '../labs/triage-cases/first-answers.ts';
 import { Passes } from '../ui/exercise/code-passes.ts';
 import { wasPassedOnReplay } from '../ui/exercise/replay-passes.ts';
 import { storedCodes } from '../ui/progress.ts';
+import { wasDecided } from './decided.ts';
 import { lessonExercises, type Stop } from './path.ts';
 import { exerciseSets, isExerciseSet, storageKeyOf } from './registry.ts';
-import { isCaseAnswered, wasDecided, wasVisited } from './visits.ts';
+import { isCaseAnswered, wasVisited } from './visits.ts';
 
 /** Only `credited` work has a completion code, which the gradebook counts. A drill that was passed on a replay is just `done`. */
 export type Status = 'open' | 'done' | 'credited';

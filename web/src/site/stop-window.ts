@@ -156,7 +156,7 @@ class StopWindow implements StopLayout {
     if (isOutside) this.onInput?.();
     const startsRun = isIn(event, '[data-cause], [data-point], [data-action=replay]') || isSubmitShortcut(event);
     // These controls scroll the picture to what they open.
-    if (isIn(event, '.decision-links [aria-expanded], [data-action=revise]')) this.#isFollowing = false;
+    if (isIn(event, '.decision-links [aria-expanded], [data-action=revise], [data-action=open-hand-in]')) this.#isFollowing = false;
     else if ((isOutside || startsRun) && event.type !== 'wheel') this.#isFollowing = true;
     else if (isIn(event, '.stop > .picture') && !mayEndShortcut(event)) this.#isFollowing = false;
     // Not on pointerdown: the setup must not collapse between press and release.

@@ -4,26 +4,21 @@
 // Version 1 has no `decision.ID`, and may have `case.NAME=1`.
 // A position that has left the path resumes at the stop that replaced it.
 import { storageKeys } from '../core/storage.ts';
-import { hasFailedWrite, keepTexts, keptTexts } from '../ui/kept-texts.ts';
+import { keepTexts, keptTexts } from '../ui/kept-texts.ts';
 import { formerStops, type StopId } from './path.ts';
 
 const STORAGE_KEY = storageKeys.course;
 
 /** Makes the stop the one that Continue returns to. */
-export const recordPosition = (stop: StopId): void => keepTexts(STORAGE_KEY, { v: ['4'], last: [stop] });
+export function recordPosition(stop: StopId): void {
+  keepTexts(STORAGE_KEY, { v: ['4'], last: [stop] });
+}
 
 /** Version 1 reads as 2, which has the same order. */
 export const positionVersion = (): string => keptTexts(STORAGE_KEY).get('v') ?? '2';
 
 /** A visit counts once the learner has reached the stop's end. Returns whether it was stored. */
-export function recordVisit(stop: StopId): boolean {
-  keepTexts(STORAGE_KEY, { [`page.${stop}`]: ['1'] });
-  return !hasFailedWrite(STORAGE_KEY);
-}
-
-export const recordDecision = (id: string): void => keepTexts(STORAGE_KEY, { [`decision.${id}`]: ['1'] });
-
-export const wasDecided = (id: string): boolean => keptTexts(STORAGE_KEY).has(`decision.${id}`);
+export const recordVisit = (stop: StopId): boolean => keepTexts(STORAGE_KEY, { [`page.${stop}`]: ['1'] });
 
 export function lastPosition(): string {
   const stored = keptTexts(STORAGE_KEY).get('last') ?? '';

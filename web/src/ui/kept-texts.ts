@@ -26,13 +26,14 @@ export function keepInMemory(place: string, changes: Changes): void {
   unsaved.set(place, { ...unsaved.get(place), ...changes });
 }
 
-/** Merges the changed fields into storage, where another tab may have changed others. */
-export function keepTexts(place: string, changes: Changes): void {
+/** Merges the changed fields into storage, where another tab may have changed others. Returns false if storage refused them. */
+export function keepTexts(place: string, changes: Changes): boolean {
   keepInMemory(place, changes);
   // A platform that gives no learner ID: the next learner would get the same key.
-  if (place.endsWith(':')) return;
+  if (place.endsWith(':')) return true;
   if (localStore.write(place, keptTexts(place).toString())) {
     unsaved.delete(place);
     failed.delete(place);
   } else failed.add(place);
+  return !failed.has(place);
 }

@@ -47,6 +47,7 @@ export class Progress {
   async take(list: string): Promise<void> {
     if (!list) return;
     for (const { level, code } of await this.#learn(list)) this.add(level, code);
+    this.save();
   }
 
   /** Applies another tab's write, and returns whether that changed the set of solved exercises. */
@@ -79,10 +80,20 @@ export class Progress {
     return this.#place === undefined;
   }
 
+  get unsavedCodes(): string[] {
+    return [...this.#unsaved.values()];
+  }
+
+  /** The code is in memory until `save`. */
   add(level: string, code: string): void {
     this.#solved.set(level, code);
     this.#unsaved.set(level, code);
-    this.#keep((stored) => [...new Map([...stored.map((it) => [exerciseOf(it), it] as const), ...this.#unsaved]).values()]);
+  }
+
+  /** Returns whether every code is stored. */
+  save(): boolean {
+    if (this.#unsaved.size > 0) this.#keep((stored) => [...new Map([...stored.map((it) => [exerciseOf(it), it] as const), ...this.#unsaved]).values()]);
+    return this.#unsaved.size === 0;
   }
 
   forget(): void {

@@ -2,6 +2,7 @@
 
 import { FIRST_CASE } from '../../labs/lifecycle/menu.ts';
 import { COURSE } from '../../labs/lifecycle/scenario/link.ts';
+import { arriveAt } from '../../site/arrival.ts';
 import type { SiteContext } from '../../site/context.ts';
 import { type Link, stopAt } from '../../site/course.ts';
 import { migratePosition } from '../../site/earlier-position.ts';
@@ -14,7 +15,7 @@ import { isStarted, unverifiedCompletion } from '../../site/status.ts';
 import type { Position } from '../../site/stop-bar.ts';
 import { stopWindow } from '../../site/stop-window.ts';
 import { navigationTexts } from '../../site/text/navigation.ts';
-import { recordDecision, recordPosition, recordVisit } from '../../site/visits.ts';
+import { recordVisit } from '../../site/visits.ts';
 import { restartForNextStudent } from '../../ui/next-student.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 
@@ -32,7 +33,6 @@ export class CourseNavigation {
     this.#lab = lab;
     this.#openingLink = openingLink;
     onForward('next-page', () => this.#stop && !this.#stop.decisions && recordVisit(this.#stop.id));
-    stopWindow.onDecided = recordDecision;
     if (!lab) return;
     lab.onEntry = redraw;
     onForward('next-entry', () => stopWindow.showStart());
@@ -74,7 +74,7 @@ export class CourseNavigation {
     const stop = this.#isBrowsing ? undefined : found;
     // Neither the home page nor a link to a state, which starts with its format version, says where the learner is.
     const isLookup = stop?.id === 'lifecycle' || (!this.#stop && /^\d/.test(this.#openingLink));
-    if (stop && stop.id !== this.#stop?.id && !isLookup) recordPosition(stop.id);
+    if (stop && stop.id !== this.#stop?.id && !isLookup) arriveAt(stop.id);
     this.#stop = stop;
     return stop;
   }

@@ -2,6 +2,7 @@
 import { html, render } from 'lit';
 import { track } from '../../core/pending-work.ts';
 import type { SiteContext } from '../../site/context.ts';
+import { recordDecision } from '../../site/decided.ts';
 import { header } from '../../site/header.ts';
 import { preferred, storePreference } from '../../site/preferences.ts';
 import { type Addresses, names } from '../../site/registry.ts';
@@ -9,6 +10,9 @@ import { skipLink } from '../../site/skip-link.ts';
 import { type Position, startSheets, stopBar } from '../../site/stop-bar.ts';
 import { stopWindow } from '../../site/stop-window.ts';
 import type { PageName } from '../../site/structure.ts';
+import { headerTexts } from '../../site/text/header.ts';
+import { tell } from '../../ui/lab.ts';
+import { restartForNextStudent } from '../../ui/next-student.ts';
 import { themeChoice, themes } from '../../ui/shell/choices.ts';
 import { scrollToOpenedFold } from '../../ui/shell/fold-scroll.ts';
 import { type Language, languageFor, languages, texts } from '../../ui/text/language.ts';
@@ -81,7 +85,12 @@ export function startNavigation(addresses: Addresses, renderContent?: RenderCont
     });
   };
   const joinCourse = async (): Promise<void> => {
-    const loaded = await import('./course-navigation.ts');
+    const loaded = await import('./course-navigation.ts').catch((error: unknown) => {
+      // The lab's own next entry can be several stops away, so the way on is through the map.
+      const { language, href } = context(chosenLanguage);
+      if (mainLab) mainLab.nextPage = { label: headerTexts[language].sections.learn, href: href('learn'), isOnPath: true };
+      throw error;
+    });
     course ??= new loaded.CourseNavigation(mainLab, openingLink, update);
     update();
   };
@@ -96,8 +105,10 @@ export function startNavigation(addresses: Addresses, renderContent?: RenderCont
     if (page !== 'code') stopWindow.useColumn();
     mainLab.layout = stopWindow;
     mainLab.beforeReady = joinCourse;
+    restartForNextStudent();
+    stopWindow.onDecided = recordDecision;
     stopWindow.onInput = () => mainLab.noteInput();
   }
   update();
-  if (page === 'lesson') void track(joinCourse());
+  if (page === 'lesson') void track(joinCourse().catch((error: unknown) => tell.failed(top, error)));
 }

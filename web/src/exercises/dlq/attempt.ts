@@ -7,7 +7,7 @@ import type { Step } from '../../ui/lab.ts';
 import { course, type RuleChoice, written } from '../../labs/model-checker/rules.ts';
 import { answerCode } from '../../labs/lifecycle/code.ts';
 import { optionsIn, withOptions } from '../../labs/lifecycle/link-options.ts';
-import { NoteDraft } from './draft.ts';
+import { type DraftOwner, NoteDraft } from './draft.ts';
 import { isNoteOnly } from './lab-setup.ts';
 import { offIn } from './rules-task.ts';
 import { Trace } from './trace.ts';
@@ -44,12 +44,12 @@ export class Attempt {
   /** Every answer to a trace, the wrong ones too. */
   readonly #answers: string[] = [];
 
-  constructor({ name, level }: NamedLevel, engine: LevelsEngine, learner: string | undefined, passed: (name: string, code: string) => void) {
+  constructor({ name, level }: NamedLevel, engine: LevelsEngine, owner: DraftOwner, passed: (name: string, code: string) => void) {
     this.name = name;
     this.level = level;
     this.#engine = engine;
     this.#passed = passed;
-    this.draft = new NoteDraft(name, level, learner);
+    this.draft = new NoteDraft(name, level, owner);
     this.rules = { ...course, ...offIn(level.start?.rules ?? '') };
     this.trace = level.kind === 'trace' ? new Trace(level, engine.home(level), () => engine.lab(level)) : undefined;
     const first = this.trace?.link ?? engine.home(level);

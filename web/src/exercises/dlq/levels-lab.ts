@@ -103,7 +103,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
   protected begin(chosen: NamedLevel): void {
     this.#kept = undefined;
     const isFirst = !this.attempt;
-    this.attempt = new Attempt(chosen, this.#engine, this.learner, (name, code) => this.pass(name, code));
+    this.attempt = new Attempt(chosen, this.#engine, this, (name, code) => this.pass(name, code));
     // Only the first attempt of a page continues a saved one. Choosing an exercise always starts it again.
     const saved = isFirst ? savedAttempt(this.#savedName, this.learner) : undefined;
     if (saved) this.attempt.restore(saved);
@@ -146,7 +146,6 @@ export class LevelsLabElement extends LevelsElement<Level> {
       ...(name === 'last-tick' ? clockTask(this.attempt, words) : { due }),
       judging: isChecked && isIncomplete ? `${words.incomplete} ${due}` : mistake,
       score: this.#custom && grade && customWords[this.language].used(grade.used, level.par),
-      isDraftUnsaved: draft.isUnsaved,
       hasOwnReset: level.kind !== 'trace',
       refusal: outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
     };

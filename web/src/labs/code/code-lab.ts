@@ -90,6 +90,7 @@ export class CodeLabElement extends ToolShell {
   readonly #folds = new FoldedPanels(this);
 
   readonly #workspace = new Workspace({
+    lab: this,
     learner: () => this.learner,
     defaultLanguage: () => (this.codeLanguage === 'python' ? 'python' : 'javascript'),
     recognize: (fileName, source) => this.#client.recognize(fileName, source),
@@ -230,7 +231,7 @@ export class CodeLabElement extends ToolShell {
     this.isReading = check.source === editor.source && (kind === 'failed' || kind === 'passed');
     if (check.source === editor.source) editor.mark(line, !this.isReading);
     if (kind === 'passed' && shared === undefined) {
-      check.submission = { task, language, source: check.source, kind: this.#passes.record(task, language) };
+      check.submission = { task, language, source: check.source, kind: this.#passes.record(this, task, language) };
       tell.codePassed(this, { task, language, ...(check.submission.kind === 'after-solution' && { solutionViewed: true }) });
       this.#reportProgress();
     }
@@ -367,11 +368,12 @@ export class CodeLabElement extends ToolShell {
     const context = { language, codeLanguage, words, selected: this.selectedRun, select, labAddress, isInView: isReading };
     const details = isLifecycleReport(report) ? lifecycleResult(report, context, this.check?.changes) : handlerResult(report, context);
     if (kind !== 'passed') return [setting, details];
+    const isSaved = this.#platformPasses !== undefined || !this.#passes.isUnsaved;
     return html`<div class="lesson" ${keepInView(isReading)}>
         <h3>${this.text.takeaway.title}</h3>
         <p>${withCode(words.tasks[this.#workspace.task].takeaway, withCast)}</p>
       </div>
-      ${this.#sqlLink(words)} ${details} ${this.selfStudy ? nothing : passNote(this.check?.submission, this.#passWords)}`;
+      ${this.#sqlLink(words)} ${details} ${this.selfStudy ? nothing : passNote(this.check?.submission, isSaved, this.#passWords)}`;
   }
 
   #sqlLink(words: CodeWords): unknown {
@@ -443,7 +445,7 @@ export class CodeLabElement extends ToolShell {
     const isFolded = this.isInText && !layout;
     const arrangement = isFolded ? 'folded' : layout ? 'growing' : 'bounded';
     const workspace = this.#workspace;
-    const { task, language, editor, drafts } = workspace;
+    const { task, language, editor } = workspace;
     const words = codeWords[this.language];
     const editing = editingWords[this.language];
     const verdict = this.#verdict(words);
@@ -458,7 +460,6 @@ export class CodeLabElement extends ToolShell {
           <span id="editor-label" hidden>${editing.editor(codeLanguages[language].name)}</span>
           <div class="editor" ${keepInView(!this.isReading)} @focusin=${this.#onEdit}>${editor.element}</div>
           <p id="editor-help" class="note">${editing.keys[language]}</p>
-          ${drafts.isUnsaved ? html`<p class="problem" role="alert">${words.unsaved}</p>` : nothing}
           ${this.#dock(verdict)}
         </div>
         ${isFolded ? this.#foldedPanels(verdict, words) : this.#tabbedPanels(verdict, words)}

@@ -5,7 +5,8 @@
 
 import { type CodeLanguage, codeLanguageIds } from '../../core/code-language.ts';
 import { storageKeys } from '../../core/storage.ts';
-import { hasFailedWrite, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
+import { keepTexts, keptTexts } from '../../ui/kept-texts.ts';
+import { saveFields, type WorkOwner } from '../../ui/saving/save-work.ts';
 import { starterOf, type TaskName } from './tasks.ts';
 
 export interface Draft {
@@ -34,10 +35,6 @@ export class Drafts {
     this.#key = storageKeys.codeDrafts(learner);
   }
 
-  get isUnsaved(): boolean {
-    return hasFailedWrite(this.#key);
-  }
-
   /** Undefined until the learner has chosen one. */
   get language(): CodeLanguage | undefined {
     const stored = keptTexts(this.#key).get('language');
@@ -57,8 +54,9 @@ export class Drafts {
     return { source, previous };
   }
 
-  write(task: TaskName, language: CodeLanguage, { source, previous }: Draft): void {
-    keepTexts(this.#key, { [fieldOf(task, language)]: previous === undefined ? [source] : [source, previous] });
+  write(owner: WorkOwner, task: TaskName, language: CodeLanguage, { source, previous }: Draft): void {
+    const values = previous === undefined ? [source] : [source, previous];
+    saveFields(owner, this.#key, { [fieldOf(task, language)]: values }, { isDraft: true });
     writes.dispatchEvent(new Event('write'));
   }
 }

@@ -3,6 +3,7 @@
 // The browser still remembers which solutions the learner viewed, so that a reload does not undo it.
 import type { CodeLanguage } from '../../core/code-language.ts';
 import { type Pass, Passes, type PassKind, passToken, readPassToken } from '../../ui/exercise/code-passes.ts';
+import type { WorkOwner } from '../../ui/saving/save-work.ts';
 import { isTask, scoredTasks } from './tasks.ts';
 
 export class PlatformPasses extends Passes {
@@ -23,8 +24,8 @@ export class PlatformPasses extends Passes {
     return kinds.includes('own') ? 'own' : kinds[0];
   }
 
-  override record(task: string, language: CodeLanguage): PassKind {
-    const pass = { task, language, kind: super.record(task, language) };
+  override record(owner: WorkOwner, task: string, language: CodeLanguage): PassKind {
+    const pass = { task, language, kind: super.record(owner, task, language) };
     this.#byToken.set(passToken(pass), pass);
     return pass.kind;
   }

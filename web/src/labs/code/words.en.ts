@@ -10,7 +10,6 @@ export const words = {
   messages,
   tasks,
   title: 'Check your code',
-  unsaved: 'Browser storage is blocked or full. Copy your code before you close or reload this page.',
   solution: 'Show a solution',
   useSolution: 'Use this solution',
   line: (line: number) => `Line ${line}`,

@@ -8,7 +8,6 @@ export const words: CodeWords = {
   messages,
   tasks,
   title: 'ตรวจโค้ดของคุณ',
-  unsaved: 'พื้นที่เก็บข้อมูลของเบราว์เซอร์ถูกปิดกั้นหรือเต็ม ให้คัดลอกโค้ดไว้ก่อนปิดหรือโหลดหน้านี้ใหม่',
   solution: 'ดูเฉลย',
   useSolution: 'ใช้เฉลยนี้',
   line: (line) => `บรรทัด ${line}`,

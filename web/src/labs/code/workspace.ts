@@ -13,6 +13,7 @@ export type Notice =
   { kind: 'switched' | 'moved' | 'opened'; hasReplacedDraft: boolean } | { kind: 'unrelated' | 'unreadable'; hasReplacedDraft?: never };
 
 interface WorkspaceHost {
+  lab: Element;
   learner(): string | undefined;
   /** For a learner who has not chosen a language. */
   defaultLanguage(): CodeLanguage;
@@ -177,7 +178,7 @@ export class Workspace {
   }
 
   #save(source: string, previous?: string): void {
-    this.drafts.write(this.task, this.language, { source, previous });
+    this.drafts.write(this.#host.lab, this.task, this.language, { source, previous });
     // A link can set the language. Work in it must be there after a reload.
     this.#prefer(this.language);
   }

@@ -6,6 +6,7 @@ import { fieldOf } from '../../core/links.ts';
 import { storageKeys } from '../../core/storage.ts';
 import type { DrillId, Screen } from '../../core/types/incident.ts';
 import { type Changes, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
+import { saveFields, type WorkOwner } from '../../ui/saving/save-work.ts';
 
 const FIRST = 'first.';
 /** Beyond this, the variant that was played longest ago is forgotten. */
@@ -36,6 +37,8 @@ function afterScreen(first: FirstAttempt | undefined, screen: Screen): FirstAtte
 
 export class Attempts {
   readonly #key: string;
+  /** Stored links that the core has refused. They stay stored, since a newer release may have written them. */
+  readonly #unreadable = new Set<string>();
 
   constructor(learner: string | undefined) {
     this.#key = storageKeys.drills(learner);
@@ -46,13 +49,29 @@ export class Attempts {
     const stored = keptTexts(this.#key);
     const oldestFirst = [...stored.keys(), `run.${stored.get('last')}`];
     const field = oldestFirst.findLast((name) => drills.some((drill) => name === `run.${drill}`));
-    return (field && stored.get(field)) || null;
+    return this.#ifReadable(field && stored.get(field));
   }
 
   /** The link that resumes the unfinished first attempt at a variant, such as `payments-7`. */
   loadFirst(variant: string): string | null {
     const first = this.#first(variant);
-    return first?.link && !first.hasEnded ? first.link : null;
+    return first?.hasEnded ? null : this.#ifReadable(first?.link);
+  }
+
+  /** This link is not loaded again. */
+  markUnreadable(link: string): void {
+    this.#unreadable.add(link);
+  }
+
+  /** Where this first attempt is now, if another tab has taken it further or has ended it. */
+  loadNewer({ drill, variant, link, is_practice }: Screen): string | undefined {
+    const name = `${drill}-${variant}`;
+    const first = this.#first(name);
+    if (is_practice || !first) return undefined;
+    const hasSameSteps = first.link && link ? parse(first.link).steps === parse(link).steps : first.link === (link ?? '');
+    if (hasSameSteps && !first.hasEnded) return undefined;
+    // An attempt that cannot be resumed has no link, and this run can continue only as practice.
+    return first.link || link || name;
   }
 
   /** The link to the drill's latest attempt that can still earn a completion code. */
@@ -66,8 +85,17 @@ export class Attempts {
     return this.#variantsOf(drill).some((name) => name !== `${drill}-${variant}` && this.#first(name)?.hasEnded);
   }
 
-  /** Call it after opening a run and after each action. */
-  save(screen: Screen): void {
+  /** Call it after opening a run. The learner has nothing to lose yet. */
+  recordOpened(screen: Screen): void {
+    keepTexts(this.#key, this.#changesFor(screen));
+  }
+
+  /** Call it after each action. */
+  save(owner: WorkOwner, screen: Screen): void {
+    saveFields(owner, this.#key, this.#changesFor(screen));
+  }
+
+  #changesFor(screen: Screen): Changes {
     const variant = `${screen.drill}-${screen.variant}`;
     const { link, hasEnded } = afterScreen(this.#first(variant), screen);
     const changes: Changes = { last: [screen.drill], [FIRST + variant]: [`${hasEnded ? 'ended' : 'open'}:${link}`] };
@@ -75,7 +103,7 @@ export class Attempts {
     // A changed field moves to the end, so the oldest come first.
     const others = [...keptTexts(this.#key).keys()].filter((name) => name.startsWith(FIRST) && !(name in changes));
     for (const name of others.slice(0, 1 - MAX_REMEMBERED)) changes[name] = [];
-    keepTexts(this.#key, changes);
+    return changes;
   }
 
   /** Whether opening this link or name would be a second attempt, an undo, or somebody else's steps. */
@@ -98,6 +126,10 @@ export class Attempts {
   #variantsOf(drill: DrillId): string[] {
     const fields = [...keptTexts(this.#key).keys()].filter((name) => name.replace(/-\d+$/, '') === FIRST + drill);
     return fields.map((name) => name.slice(FIRST.length));
+  }
+
+  #ifReadable(link: string | null | undefined): string | null {
+    return link && !this.#unreadable.has(link) ? link : null;
   }
 
   #first(variant: string): FirstAttempt | undefined {

@@ -4,7 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import type { LabId } from '../../core/manifest.ts';
 import type { Action, Debrief, Entry, QuizAnswer, Screen } from '../../core/types/incident.ts';
-import { HandIn, withHandIn } from '../../ui/exercise/hand-in.ts';
+import { HandIn } from '../../ui/exercise/hand-in.ts';
 import { isUnsaved } from '../../ui/exercise/level.ts';
 import { SetProgress } from '../../ui/exercise/set-progress.ts';
 import { tell } from '../../ui/lab.ts';
@@ -13,6 +13,7 @@ import { type Control, type Controls, controlBar } from '../../ui/shell/control-
 import { labHeading } from '../../ui/shell/heading.ts';
 import { LabShell } from '../../ui/shell/lab-shell.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import { variantName } from './address.ts';
 import { announcement, DEPLOYS, needsWords, type Outcome } from './announcement.ts';
@@ -87,7 +88,7 @@ export class IncidentLabElement extends LabShell {
   readonly #handIn = new HandIn(this);
   readonly #width = new DrillWidth(this);
   readonly #autoplay = new Autoplay(this, () => this.#act({ type: 'tick' }));
-  readonly #session: Session = new Session((error) =>
+  readonly #session: Session = new Session(this, (error) =>
     tell.crashed(this, { error, link: this.#session.view?.screen.link ?? '', kept: undefined }),
   );
 
@@ -103,10 +104,10 @@ export class IncidentLabElement extends LabShell {
     this.#width.measure();
     const address = this.start.link || this.level;
     const error = this.#session.open(address);
-    // A broken address, or a broken stored run, still leaves a drill to play.
-    if (error && this.#session.open('')) this.#session.open(this.#session.newVariant());
+    // A broken address still leaves a drill to play.
+    if (error) this.#session.open('');
     this.#showOpened();
-    if (error && address) this.rejectLink(address, error);
+    if (error) this.rejectLink(address, error);
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -178,7 +179,18 @@ export class IncidentLabElement extends LabShell {
     this.view = { ...this.view, ...change };
   };
 
+  /** A press in a tab that is behind was meant for another question, so it only brings the tab up to date. */
+  #wasBehind(): boolean {
+    if (!this.#session.catchUp()) return false;
+    this.#showOpened();
+    const screen = this.#session.view?.screen;
+    if (screen && !this.#isInConsole(screen)) this.#focus.showQuestion();
+    else this.#focus.showStart();
+    return true;
+  }
+
   #act(action: Action): void {
+    if (this.#wasBehind()) return;
     const session = this.#session;
     const before = session.view?.screen;
     const entries = session.act(action);
@@ -201,6 +213,7 @@ export class IncidentLabElement extends LabShell {
   }
 
   #answer(answer: QuizAnswer): void {
+    if (this.#wasBehind()) return;
     this.#session.answer(answer);
     const { screen, refusal, code } = this.#session.view ?? {};
     const verdict = screen?.quiz?.verdict;
@@ -362,10 +375,10 @@ export class IncidentLabElement extends LabShell {
 
   #ending(context: DrillContext, debrief: Debrief, menu: Controls): Ending {
     const { forward, actions, others } = waysOn(context, debrief, this.#exits(context, debrief));
-    const canHandIn = this.#session.view?.code && this.#handIn.isInDock;
+    const code = this.#handIn.isInDock && this.#session.view?.code;
     return {
       debrief,
-      controls: canHandIn ? withHandIn({ forward }, () => this.renderRoot, levelsTexts[this.language]) : { ...menu, forward, actions },
+      controls: code ? this.#handIn.addTo({ forward }, [code], levelsTexts[this.language]) : { ...menu, forward, actions },
       others,
       lesson: takeaway(context, debrief, this.way),
       completionCode: debrief.is_passed && !this.selfStudy ? this.#completionCode(context) : nothing,
@@ -403,8 +416,10 @@ export class IncidentLabElement extends LabShell {
     const menu = { share, extra: this.#isInConsole(screen) ? undefined : toConsole };
     // On the site, the bar has the picker and these buttons.
     const choices = this.layout ? nothing : html`<div class="drill-choice">${this.picker()}${controlBar(menu, this.text)}</div>`;
+    const { notice } = this.#session;
     return html`<div class="drill ${context.isNarrow ? 'narrow' : 'wide'} ${context.isEmbedded ? 'embedded' : ''}">
       ${labHeading(context.words.drills[screen.drill], '', choices)}
+      ${notice ? html`<p class="problem" role="alert" ${keepInView()}>${context.words[notice]}</p>` : nothing}
       ${this.#body(context, this.layout ? menu : {})}
     </div>`;
   }

@@ -32,6 +32,8 @@ export class Session {
   checked: GroupKey[] = [];
   /** The latest since the run was opened, reduced to the size of a canary. */
   lastRedrive: Redrive | undefined;
+  /** Why this is not the run that the learner expected. It lasts until their next action. */
+  notice: 'unreadableRun' | 'continuedElsewhere' | undefined;
   #attempts = new Attempts(undefined);
   #learner: string | undefined;
   /** None of the run's steps came from somebody else's link. */
@@ -40,9 +42,11 @@ export class Session {
   readonly #groupsAtAlert = new Map<string, Group | undefined>();
   /** The drills that can be opened; the first is the default. */
   #drills: readonly DrillId[] = [];
+  readonly #lab: Element;
   readonly #core: CoreClient<IncidentEngine>;
 
-  constructor(onCrash: (error: unknown) => void) {
+  constructor(lab: Element, onCrash: (error: unknown) => void) {
+    this.#lab = lab;
     this.#core = new CoreClient(onCrash);
   }
 
@@ -57,6 +61,25 @@ export class Session {
   /** Returns the error of an address that cannot be opened, and then keeps the current run. */
   open(address: string): Refused | undefined {
     const link = resolveAddress(address, this.#drills, this.#attempts);
+    const refusal = this.#openLink(link);
+    if (!refusal || link === address) return refusal;
+    // The link came from storage.
+    this.#attempts.markUnreadable(link);
+    const addressRefusal = this.open(address);
+    if (!addressRefusal) this.notice = 'unreadableRun';
+    return addressRefusal;
+  }
+
+  /** Opens the stored attempt if another tab has moved it on, and returns whether it did. Call it before every action. */
+  catchUp(): boolean {
+    const newer = this.view && this.#attempts.loadNewer(this.view.screen);
+    if (!newer) return false;
+    if (this.open(newer)) this.open(this.newVariant());
+    this.notice = 'continuedElsewhere';
+    return true;
+  }
+
+  #openLink(link: string): Refused | undefined {
     const run = this.#core.ask((engine) => {
       const opened = engine.openDrill(link, this.#attempts.isPractice(link));
       if (this.#drills.includes(opened.screen().screen.drill)) return opened;
@@ -68,12 +91,14 @@ export class Session {
     this.run?.free();
     this.run = run;
     this.lastRedrive = undefined;
+    this.notice = undefined;
     this.#groupsAtAlert.clear();
     this.look(INITIAL_QUERY, []);
     if (!this.view) return undefined;
     if (this.view.screen.quiz && this.#attempts.hasEndedAnother(this.view.screen)) this.look({ is_shuffled: true });
     this.#isOwn = (isReplay && this.#isOwn) || isOwnRun(this.view.screen, this.#learner);
-    this.#save(this.view.screen);
+    this.#attempts.recordOpened(this.view.screen);
+    this.#saveReplay(this.view.screen);
     return undefined;
   }
 
@@ -123,8 +148,13 @@ export class Session {
   }
 
   #save(screen: Screen): void {
-    this.#attempts.save(screen);
-    if (screen.is_practice && this.#isOwn) saveReplay(screen, this.#learner);
+    this.notice = undefined;
+    this.#attempts.save(this.#lab, screen);
+    this.#saveReplay(screen);
+  }
+
+  #saveReplay(screen: Screen): void {
+    if (screen.is_practice && this.#isOwn) saveReplay(this.#lab, screen, this.#learner);
   }
 
   #show(query: Query, checked: GroupKey[], call: (run: DrillRun) => DrillView): void {

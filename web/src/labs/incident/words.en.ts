@@ -102,6 +102,8 @@ export const words = {
     other: { name: 'Provider', inSentence: 'the provider' },
   },
   openConsole: 'Open in the console',
+  unreadableRun: 'The saved run could not be read, so the drill starts again.',
+  continuedElsewhere: 'This attempt moved on in another tab, so that press did not count. This is where it is now.',
   forward: {
     showDeploys: 'Open the deploys',
     showCard: 'Open the card',

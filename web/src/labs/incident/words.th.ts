@@ -118,6 +118,8 @@ export const words: IncidentWords = {
     other: { name: 'ปลายทาง', inSentence: 'ปลายทาง' },
   },
   openConsole: 'เปิดใน console',
+  unreadableRun: 'อ่านรอบที่บันทึกไว้ไม่ได้ จึงเริ่มซ้อมใหม่ตั้งแต่ต้น',
+  continuedElsewhere: 'คุณเล่นรอบนี้ต่อในแท็บอื่นแล้ว จึงไม่นับที่เพิ่งกด หน้านี้แสดงจุดล่าสุดแล้ว',
   forward: {
     showDeploys: 'เปิดรายการ deploy',
     showCard: 'ดูหลักฐานของกลุ่ม',

@@ -6,8 +6,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { NotLoaded, Remote } from '../../core/remote.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import { HandIn, withHandIn } from '../../ui/exercise/hand-in.ts';
-import { storageWarning } from '../../ui/exercise/level.ts';
+import { HandIn } from '../../ui/exercise/hand-in.ts';
 import { SetProgress } from '../../ui/exercise/set-progress.ts';
 import { tell } from '../../ui/lab.ts';
 import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
@@ -161,7 +160,7 @@ export class CasesLabElement extends ToolShell {
     // Of two presses before the reply, the first counts.
     if (!verdict || !this.#grader || this.answers.has(current)) return;
     const wasOpen = this.#statusOf(current) === 'open';
-    const first = new FirstAnswers(this.learner).record(current.name, given);
+    const first = new FirstAnswers(this.learner).record(this, current.name, given);
     const isCorrect = this.#grader.isCorrect(current.name, given);
     const code = this.#grader.code(current.name, first, given);
     const wasInQuestion = Boolean(this.#find('.which-gate:focus-within'));
@@ -251,11 +250,10 @@ export class CasesLabElement extends ToolShell {
       : html`<p class="note">${words.assumptions}</p>`;
     const inputs = this.isAskingGate ? gateQuestion((gate) => void this.#answer(gate), text, words) : nothing;
     const canHandIn = answer && progress?.solved.has(current.name) && this.#handIn.isInDock;
-    const controls = canHandIn ? withHandIn(this.#controls(), () => this.renderRoot, setWords) : this.#controls();
+    const controls = canHandIn ? this.#handIn.addTo(this.#controls(), this.#completion.codes, setWords) : this.#controls();
     const docked = dock(this.#result(answer), this.answers.size, controls, text, { inputs, styles: questionStyles });
     const setup = this.#isOnPlatform ? words.onPlatform.setup(cases.length) : words.setup(CORE_CASES);
     return html`${compact ? this.picker() : labHeading(words.heading, setup, this.picker())}
-      ${storageWarning(progress, this, setWords)}
       <div class=${compact ? 'compact' : 'panels'}>
         <section class="card case">
           <h3 tabindex="-1">${story.title}</h3>

@@ -1,6 +1,7 @@
 // The learner's first answer to each case. Format version 1 is a query string: `CASE=redrive` or `CASE=GATE`.
 import { storageKeys } from '../../core/storage.ts';
-import { keepTexts, keptTexts } from '../../ui/kept-texts.ts';
+import { keptTexts } from '../../ui/kept-texts.ts';
+import { saveFields, type WorkOwner } from '../../ui/saving/save-work.ts';
 
 export class FirstAnswers {
   readonly #key: string;
@@ -14,9 +15,9 @@ export class FirstAnswers {
   }
 
   /** Stores the answer unless the case has one, perhaps from another tab. Returns the first answer. */
-  record(name: string, answer: string): string {
+  record(owner: WorkOwner, name: string, answer: string): string {
     const first = this.get(name) ?? answer;
-    keepTexts(this.#key, { [name]: [first] });
+    saveFields(owner, this.#key, { [name]: [first] });
     return first;
   }
 }

@@ -1,6 +1,7 @@
 // One round of the final review: every unanswered question, or the misses again. The finish follows it.
 import { html, nothing, type TemplateResult } from 'lit';
 import { loadDefinitions } from '../../ui/glossary/term.ts';
+import { saveWork } from '../../ui/saving/save-work.ts';
 import type { Dock } from '../../ui/shell/dock.ts';
 import { texts } from '../../ui/text/language.ts';
 import type { SiteContext } from '../context.ts';
@@ -54,7 +55,7 @@ export class ReviewRound {
 
   #choose(question: Question, option: string): void {
     recordAnswer(question, option);
-    if (unanswered().length === 0) recordVisit('end');
+    if (unanswered().length === 0) saveWork(undefined, 'end', () => recordVisit('end'));
     this.#retried += 1;
     this.#answer = { question, option };
     this.#redraw();

@@ -40,8 +40,6 @@ export const words = {
     },
     answer: 'Your answer',
     review: 'Review',
-    notSaved:
-      'Your answers could not be saved because browser storage is full or blocked. Download or copy them before you leave this page.',
     answered: (count: number, total: number) => `${count} of ${total} answered`,
     copy: 'Copy as Markdown',
     download: 'Download Markdown',

@@ -42,7 +42,6 @@ export const words: typeof en = {
     },
     answer: 'คำตอบของคุณ',
     review: 'ทบทวน',
-    notSaved: 'บันทึกคำตอบไม่ได้ เพราะพื้นที่เก็บข้อมูลของเบราว์เซอร์เต็มหรือถูกบล็อก โปรดดาวน์โหลดหรือคัดลอกคำตอบก่อนออกจากหน้านี้',
     answered: (count, total) => `ตอบแล้ว ${count} จาก ${total} ข้อ`,
     copy: 'คัดลอกเป็น Markdown',
     download: 'ดาวน์โหลด Markdown',

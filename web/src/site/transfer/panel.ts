@@ -2,13 +2,13 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { track } from '../../core/pending-work.ts';
 import { readSource } from '../../core/source-file.ts';
-import { copy } from '../../ui/clipboard.ts';
 import { download } from '../../ui/download.ts';
 import type { SiteContext } from '../context.ts';
-import { isEmpty, progressFile, progressFragment, progressVersion, type Work } from './format.ts';
+import { isEmpty, progressFile, progressVersion, type Work } from './format.ts';
+import { type CopiedLink, contents, copyProgressLink, describeCopy, linkField, revealLinkField } from './link-copy.ts';
 import { mergeTicks } from './ticks.ts';
 import { type TransferText, transferTexts } from './words.en.ts';
-import { findWork, type ImportResult, mergeEntries } from './work.ts';
+import { findWork, type ImportResult, verifyEntries } from './work.ts';
 
 export interface TransferHost {
   redraw(): void;
@@ -24,13 +24,13 @@ const describe = ({ added, known, rejected, pending, unsaved }: ImportResult, wo
     .filter(Boolean)
     .join(' ');
 
-const contents = ({ entries, ticks }: Work, words: TransferText): string => words.contents(entries.length, ticks.length);
-
 /** Adds the work in a text to this browser's. It rejects if the core does not load. */
 async function importText(text: string): Promise<{ message: Message; isStored: boolean }> {
   const work = await findWork(text);
   if (isEmpty(work)) return { message: (words) => words.noCodes, isStored: true };
-  const result = await mergeEntries(work.entries);
+  const storeEntries = await verifyEntries(work.entries);
+  // Nothing is awaited from here on, so a page that closes has stored all of the work or none of it.
+  const result = storeEntries();
   const areTicksStored = mergeTicks(work.ticks);
   const message: Message = (words) =>
     [
@@ -49,7 +49,7 @@ const removeCodesFromAddress = (): void => history.replaceState(history.state, '
 export class TransferPanel {
   readonly #host: TransferHost;
   #message: Message | undefined;
-  #link: string | undefined;
+  #copied: CopiedLink | undefined;
   /** The work in an opened progress link, until the learner accepts or declines it. */
   #offered: Work | undefined;
   #isImporting = false;
@@ -77,24 +77,18 @@ export class TransferPanel {
 
   #say(message: Message | undefined): void {
     this.#message = message;
-    this.#link = undefined;
+    this.#copied = undefined;
     this.#host.redraw();
     if (message) find('[role=status]')?.scrollIntoView({ block: 'nearest' });
   }
 
   async copyLink(site: SiteContext, work: Work): Promise<void> {
     if (isEmpty(work)) return this.#say((words) => words.empty);
-    const link = `${new URL(site.href('practice'), location.href)}#${progressFragment(work)}`;
-    const isCopied = (await copy(link)) === 'copied';
-    const isLocal = location.protocol === 'file:';
-    this.#message = (words) => `${isCopied ? words.copiedLink(contents(work, words)) : words.notCopied} ${isLocal ? words.localLink : ''}`;
-    this.#link = link;
+    const copied = await copyProgressLink(site, work);
+    this.#message = (words) => describeCopy(copied, words);
+    this.#copied = copied;
     this.#host.redraw();
-    const field = find<HTMLTextAreaElement>('textarea.link');
-    field?.scrollIntoView({ block: 'nearest' });
-    if (isCopied) return;
-    field?.focus();
-    field?.select();
+    revealLinkField(copied);
   }
 
   #download(work: Work): void {
@@ -116,11 +110,18 @@ export class TransferPanel {
 
   async #answerOffer(work: Work | undefined): Promise<void> {
     this.#offered = undefined;
-    removeCodesFromAddress();
     find('h1')?.focus();
-    if (!work) return this.#say((words) => words.declined);
-    if (await this.#import(progressFile(work))) return;
-    // The address no longer has the codes, so they are left where the learner can copy them or try again.
+    if (!work) {
+      removeCodesFromAddress();
+      return this.#say((words) => words.declined);
+    }
+    // Until the work is stored, a reload or a restored tab offers it again.
+    const { hash } = location;
+    if (await this.#import(progressFile(work))) {
+      if (location.hash === hash) removeCodesFromAddress();
+      return;
+    }
+    // The codes are left where the learner can copy them or try again.
     const field = find<HTMLTextAreaElement>('.transfer textarea');
     if (field) field.value = progressFile(work);
     find('.transfer')?.setAttribute('open', '');
@@ -166,6 +167,6 @@ export class TransferPanel {
         <label class="field">${words.file}<input type="file" @change=${this.#importFile} /></label>
       </details>
       <div role="status">${this.#message?.(words)}</div>
-      ${this.#link ? html`<label class="field">${words.link}<textarea class="link" rows="3" readonly .value=${this.#link}></textarea></label>` : nothing}`;
+      ${linkField(this.#copied, words)}`;
   }
 }

@@ -36,7 +36,7 @@ export const words = {
   noCodes: 'No codes found. A code starts with “dlq1.”; paste the whole link or list.',
   unreadable: 'This is not a progress file. Choose the text file that you downloaded from this page. If you edited it, save it as UTF-8.',
   newerLink: 'This progress link is from a newer version of DLQ Lab. Update this copy, or import the progress file.',
-  failed: 'The codes could not be verified. Check your connection, then try again.',
+  failed: 'The codes could not be verified. Check your connection, then reload the page and try again.',
 };
 
 export type TransferText = typeof words;

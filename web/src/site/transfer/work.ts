@@ -1,6 +1,7 @@
 // All of a learner's work in this browser: collects it, and merges work from elsewhere into it.
 import { outline } from '../../../build/outline.ts';
 import { exerciseOf } from '../../core/links.ts';
+import type { Row } from '../../core/types/exercises.ts';
 import { Passes, passTokens, readPassToken } from '../../ui/exercise/code-passes.ts';
 import { findEntries } from '../../ui/hand-in-form/client.ts';
 import { Progress, storedCodes } from '../../ui/progress.ts';
@@ -36,25 +37,32 @@ export const findWork = async (text: string): Promise<Work> => ({
   ticks: findTicks(text).filter(isTick),
 });
 
-async function mergeSet(set: LabName, codes: string[]): Promise<Outcome[]> {
-  const verifier = verifierOf(set);
-  const rows = await verifier.roster(codes.join('\n'));
-  const progress = await Progress.read(storageKeyOf(set), (list) => verifier.roster(list));
+/** Stores entries that have been verified. */
+type Store = () => Outcome[];
+
+function storeSet(progress: Progress, rows: Row[]): Outcome[] {
   const outcomes = new Map<string, Outcome>();
   return rows.flatMap(({ verdict, level, code }): Outcome[] => {
     if (verdict !== 'right') return [];
     if (progress.solved.has(level)) return [outcomes.get(level) === 'unsaved' ? 'unsaved' : 'known'];
     progress.add(level, code);
-    const outcome = progress.kept ? 'added' : 'unsaved';
+    const outcome = progress.save() ? 'added' : 'unsaved';
     outcomes.set(level, outcome);
     return [outcome];
   });
 }
 
+async function verifySet(set: LabName, codes: string[]): Promise<Store> {
+  const verifier = verifierOf(set);
+  const rows = await verifier.roster(codes.join('\n'));
+  const progress = await Progress.read(storageKeyOf(set), (list) => verifier.roster(list));
+  return () => storeSet(progress, rows);
+}
+
 /** A verifier reports a bad checksum before it looks for the exercise. */
-async function mergeCustom(codes: string[]): Promise<Outcome[]> {
-  const rows = await verifierOf('levels').roster(codes.join('\n'));
-  return rows.filter(({ verdict }) => verdict === 'unknown_level').map(({ code }) => keepCustomCode(code));
+async function verifyCustom(codes: string[]): Promise<Store> {
+  const rows = codes.length > 0 ? await verifierOf('levels').roster(codes.join('\n')) : [];
+  return () => rows.filter(({ verdict }) => verdict === 'unknown_level').map(({ code }) => keepCustomCode(code));
 }
 
 function mergePasses(entries: string[]): Outcome[] {
@@ -67,19 +75,20 @@ function mergePasses(entries: string[]): Outcome[] {
   });
 }
 
-/** Adds what verifies, and never replaces a valid code or a better pass. It rejects if a verifier does not load. */
-export async function mergeEntries(entries: string[]): Promise<ImportResult> {
+/**
+ * Stores no entry itself, and rejects if a verifier does not load. The function that it returns adds what has verified, and never
+ * replaces a valid code or a better pass.
+ */
+export async function verifyEntries(entries: string[]): Promise<() => ImportResult> {
   const codes = entries.filter((entry) => entry.startsWith('dlq1.'));
-  const custom = codes.filter(isCustomCode);
   const bySet = exerciseSets
     .map((set) => ({ set, codes: codes.filter((code) => hasExercise(set, exerciseOf(code))) }))
     .filter(({ codes }) => codes.length > 0);
-  const outcomes = [
-    ...(await Promise.all(bySet.map(({ set, codes }) => mergeSet(set, codes)))).flat(),
-    ...(custom.length > 0 ? await mergeCustom(custom) : []),
-    ...mergePasses(entries),
-  ];
-  const result = { added: 0, known: 0, pending: 0, unsaved: 0, rejected: entries.length - outcomes.length };
-  for (const outcome of outcomes) result[outcome] += 1;
-  return result;
+  const stores = await Promise.all([...bySet.map(({ set, codes }) => verifySet(set, codes)), verifyCustom(codes.filter(isCustomCode))]);
+  return () => {
+    const outcomes = [...stores.flatMap((store) => store()), ...mergePasses(entries)];
+    const result = { added: 0, known: 0, pending: 0, unsaved: 0, rejected: entries.length - outcomes.length };
+    for (const outcome of outcomes) result[outcome] += 1;
+    return result;
+  };
 }

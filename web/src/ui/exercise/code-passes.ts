@@ -8,6 +8,7 @@
 import { type CodeLanguage, codeLanguageIds, codeLanguages } from '../../core/code-language.ts';
 import { storageKeys } from '../../core/storage.ts';
 import { hasFailedWrite, keepTexts, keptTexts } from '../kept-texts.ts';
+import { saveFields, type WorkOwner } from '../saving/save-work.ts';
 
 /** The better one first. */
 const KINDS = ['own', 'after-solution'] as const;
@@ -65,11 +66,12 @@ export class Passes {
   }
 
   /** A learner who passed first and compared with the solution afterwards keeps their own pass. */
-  record(task: string, language: CodeLanguage): PassKind {
+  record(owner: WorkOwner, task: string, language: CodeLanguage): PassKind {
     const stored = keptTexts(this.#key);
     const field = `${task}.${language}`;
     const kind = stored.has(`${task}.solution`) && stored.get(field) !== 'own' ? 'after-solution' : 'own';
-    keepTexts(this.#key, { [field]: [kind] });
+    const codes = [...new Set([...passTokens(this), passToken({ task, language, kind })])];
+    saveFields(owner, this.#key, { [field]: [kind] }, { codes });
     return kind;
   }
 }

@@ -1,5 +1,5 @@
 // The "Hand in" disclosure, which keeps the form and a completion code out of the learner's way until they need them.
-import { css, html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
+import { css, html, nothing, type ReactiveElement, type TemplateResult } from 'lit';
 import { track } from '../../core/pending-work.ts';
 import { type Copied, copy, toldCopied } from '../clipboard.ts';
 import type { HandInForm } from '../hand-in-form/form.ts';
@@ -43,20 +43,6 @@ export const handInStyles = css`
   }
 `;
 
-/** Adds a button that opens the disclosure in `root`. It is the forward button where that would only start again. */
-export function withHandIn(controls: Controls, root: () => ParentNode | null | undefined, words: LevelsText): Controls {
-  const run = (): void => {
-    const fold = root()?.querySelector('.hand-in');
-    fold?.setAttribute('open', '');
-    fold?.querySelector('summary')?.focus({ preventScroll: true });
-    fold?.scrollIntoView({ block: 'nearest' });
-  };
-  const handIn = { name: 'open-hand-in', label: words.handIn, run };
-  const { forward, actions = [] } = controls;
-  const [first, second] = forward?.name === 'again' ? [handIn, forward] : [forward, handIn];
-  return { ...controls, forward: first, actions: [...actions, second] };
-}
-
 interface HandInView {
   code: string | undefined;
   /** What the code proves. */
@@ -72,7 +58,7 @@ interface HandInView {
 }
 
 /** Only a lab on the site has a `way` to its other pages. */
-type Host = ReactiveControllerHost & { way?: AddressOf; layout: StopLayout | undefined; learner: string | undefined; selfStudy: boolean };
+type Host = ReactiveElement & { way?: AddressOf; layout: StopLayout | undefined; learner: string | undefined; selfStudy: boolean };
 
 export class HandIn {
   readonly #host: Host;
@@ -85,10 +71,41 @@ export class HandIn {
     void track(this.#load());
   }
 
-  /** Whether the dock of a solved exercise has Hand in. The site has a screen for that, and a course platform has the score. */
+  /** A course platform has the score already, and self-study has no teacher. */
+  get isNeeded(): boolean {
+    return this.#host.learner === undefined && !this.#host.selfStudy;
+  }
+
+  /** Whether the dock of a solved exercise of the course has Hand in. The site has a screen for that. */
   get isInDock(): boolean {
-    const { layout, learner, selfStudy } = this.#host;
-    return !layout && learner === undefined && !selfStudy;
+    return this.isNeeded && !this.#host.layout;
+  }
+
+  /** The site's hand-in screen reads storage, so a code that is not there still needs the form. */
+  #screenFor(codes: string[]): string | undefined {
+    const { way } = this.#host;
+    const stored = way && this.#form?.storedEntries();
+    return way && codes.every((it) => stored?.includes(it) ?? true) ? `${way('practice')}#codes` : undefined;
+  }
+
+  /** Adds Hand in to the controls of a solved exercise. It is the forward button where that would only start again. */
+  addTo(controls: Controls, codes: string[], words: LevelsText): Controls {
+    const handIn = { name: 'open-hand-in', label: words.handIn, run: () => this.#open(codes) };
+    const { forward, actions = [] } = controls;
+    const [first, second] = forward?.name === 'again' ? [handIn, forward] : [forward, handIn];
+    return { ...controls, forward: first, actions: [...actions, second] };
+  }
+
+  #open(codes: string[]): void {
+    const screen = this.#screenFor(codes);
+    if (screen) {
+      location.assign(screen);
+      return;
+    }
+    const fold = this.#host.renderRoot.querySelector('.hand-in');
+    fold?.setAttribute('open', '');
+    fold?.querySelector('summary')?.focus({ preventScroll: true });
+    fold?.scrollIntoView({ block: 'nearest' });
   }
 
   /** The form's code is not needed for the first screen. */
@@ -124,15 +141,13 @@ export class HandIn {
     if (!code && !count) return nothing;
     const loaded = this.#form;
     const entries = () => [...(loaded?.storedEntries() ?? []), ...codes];
-    // The site's hand-in screen reads storage, so a code that is not there still needs the form.
-    const stored = this.#host.way && loaded?.storedEntries();
-    const screen = codes.every((it) => stored?.includes(it) ?? true) ? this.#host.way?.('practice') : undefined;
+    const screen = this.#screenFor(codes);
     // A course platform knows the learner and has the score, so there is nothing to hand in.
     const hasForm = !isOnPlatform && !screen;
     const title = hasForm ? words.handIn : words.code;
     const form = () => (this.#hasFailed ? html`<p class="problem">${words.formFailed}</p>` : loaded?.form.render({ language, entries }));
     const shown = isOnPlatform ? [...new Set([code, ...codes])].filter(Boolean).join(' ') : code;
-    return html`${screen && code ? html`<a class="hand-in-link" href="${screen}#codes">${words.handIn}</a>` : nothing}
+    return html`${screen && code ? html`<a class="hand-in-link" href=${screen}>${words.handIn}</a>` : nothing}
     <details class="hand-in" ?open=${isOpen && !screen}>
       <summary>${count ? `${title} · ${count}` : title}</summary>
       ${hasForm ? form() : nothing}

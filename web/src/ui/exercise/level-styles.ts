@@ -50,9 +50,6 @@ export const levelStyles = css`
     font-size: clamp(0.875rem, 2cqi, 1rem);
     color: inherit;
   }
-  .problem.unsaved {
-    font-size: var(--text-sm);
-  }
   /* A compact exercise fits one screen. Its lab gets the attribute "dense" where it must save height too. */
   .compact .dock {
     gap: var(--space-1);

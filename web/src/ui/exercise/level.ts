@@ -15,22 +15,6 @@ export const storageNote = (progress: Progress | undefined, forget: () => void, 
 export const isUnsaved = (progress: Progress | undefined): boolean =>
   Boolean(progress && !progress.isOnPlatform && !progress.kept && progress.solved.size > 0);
 
-/** Warns that progress or a draft could not be written to browser storage. */
-export function storageWarning(
-  progress: Progress | undefined,
-  { isDraftUnsaved, selfStudy }: { isDraftUnsaved?: boolean | undefined; selfStudy: boolean },
-  words: LevelsText,
-): TemplateResult | typeof nothing {
-  const isProgressUnsaved = isUnsaved(progress);
-  if (!isProgressUnsaved && !isDraftUnsaved) return nothing;
-  const sentences = [
-    isProgressUnsaved && words.notKept,
-    isProgressUnsaved && !selfStudy && words.copyCodes,
-    isDraftUnsaved && words.draftNotKept,
-  ];
-  return html`<p class="problem unsaved" role="alert">${sentences.filter(Boolean).join(' ')}</p>`;
-}
-
 export const HINT_ICON = 'M9 17h6M10 21h4M9 17v-3a6 6 0 1 1 6 0v3';
 
 /** The first `count` hints. `isNew` brings them into view. */

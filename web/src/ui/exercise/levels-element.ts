@@ -12,8 +12,8 @@ import { LabShell } from '../shell/lab-shell.ts';
 import { isPinned, type Menu } from '../shell/picker.ts';
 import type { Language } from '../text/language.ts';
 import { type LevelsText, levelsTexts, type Story } from '../text/levels.ts';
-import { HandIn, withHandIn } from './hand-in.ts';
-import { type Feedback, feedbackLine, goalList, HINT_ICON, hintList, isUnsaved, storageNote, storageWarning } from './level.ts';
+import { HandIn } from './hand-in.ts';
+import { type Feedback, feedbackLine, goalList, HINT_ICON, hintList, isUnsaved, storageNote } from './level.ts';
 import { SetProgress } from './set-progress.ts';
 
 /** The levels of a lab. */
@@ -57,8 +57,6 @@ export interface Standing {
   judging?: string | undefined;
   /** Whether the lab's own Reset returns to the start of the exercise, so that the frame needs none. */
   hasOwnReset?: boolean;
-  /** Whether text that the learner typed could not be stored. */
-  isDraftUnsaved?: boolean;
   /** Replaces the story's closing words, where this solution needs others. */
   done?: string | undefined;
   /** Replaces the sentence that compares a solution with the shortest one. */
@@ -276,8 +274,9 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
       // A course platform's package has no page that a link could open.
       share: this.learner === undefined && this.menu() ? { run: this.share } : undefined,
     };
-    const canHandIn = isPassed && this.#handIn.isInDock;
-    const all = canHandIn ? withHandIn(controls, () => this.renderRoot, levelsTexts[this.language]) : controls;
+    // Nothing follows a teacher's own exercise, so it leads to the hand-in on the site too.
+    const hasHandIn = this.#levels?.isCustom ? this.#handIn.isNeeded : this.#handIn.isInDock;
+    const all = isPassed && hasHandIn ? this.#handIn.addTo(controls, this.#set.codes, levelsTexts[this.language]) : controls;
     return isPassed ? { ...all, actions: all.actions?.filter((action) => !WAYS_BACK.includes(action?.name ?? '')) ?? [] } : all;
   }
 
@@ -361,7 +360,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   }
 
   protected content(): TemplateResult | undefined {
-    const { present, language, compact, layout, selfStudy } = this;
+    const { present, language, compact, layout } = this;
     const levels = this.#levels;
     const story = levels?.stories[language][present?.name ?? ''];
     if (!levels || !present || !story) return undefined;
@@ -369,14 +368,12 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const entries = this.menu()?.entries;
     const standing = this.standing(present);
     const result = feedback(standing, story, words);
-    if (result.tone === 'good' && story.handIn && !selfStudy) result.text += ` ${story.handIn}`;
     if (result.tone === 'good' && entries?.every(({ id }) => this.#isSolved(id))) result.text += ` ${words.allSolved}`;
     // Without a panel, the hints are below their button.
     const hints = hintList(story, this.hints, this.isHintNew);
     const dock = composedDock(() => this.#dock(present, standing, story, result), this.nestedDock);
     return html`<div class="frame ${compact ? 'compact' : ''}" @dlq-lab-link=${stop} @dlq-lab-ready=${this.#onLabReady} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
         ${this.#brief(standing, story)}
-        ${storageWarning(this.#set.progress, { isDraftUnsaved: standing.isDraftUnsaved, selfStudy }, words)}
         ${isPinned(this) && this.#isSolved(present.name) && result.tone !== 'good' ? html`<p class="note">${words.alreadySolved}</p>` : nothing}
         ${layout?.hasColumn ? nothing : [this.#goals(standing, story), layout && hints]}
         <div class="played">${this.within(present, layout ? nothing : slottedDock([dock, hints]))}</div>

@@ -3,16 +3,13 @@
 import { fieldOf } from '../../core/links.ts';
 import { storageKeys } from '../../core/storage.ts';
 import type { Screen } from '../../core/types/incident.ts';
-import { hasFailedWrite, keepTexts, keptTexts } from '../kept-texts.ts';
+import { keepTexts, keptTexts } from '../kept-texts.ts';
+import { saveFields, type WorkOwner } from '../saving/save-work.ts';
 
 export const wasPassedOnReplay = (name: string): boolean => keptTexts(storageKeys.replayPasses(undefined)).has(`passed.${name}`);
 
 /** For a pass from another device. Returns whether it was stored. */
-export function recordReplayPass(name: string): boolean {
-  const key = storageKeys.replayPasses(undefined);
-  keepTexts(key, { [`passed.${name}`]: ['true'] });
-  return !hasFailedWrite(key);
-}
+export const recordReplayPass = (name: string): boolean => keepTexts(storageKeys.replayPasses(undefined), { [`passed.${name}`]: ['true'] });
 
 /** Whether the learner took every step that a run was opened with. */
 export function isOwnRun({ drill, link, is_practice }: Screen, learner: string | undefined): boolean {
@@ -24,8 +21,8 @@ export function isOwnRun({ drill, link, is_practice }: Screen, learner: string |
 }
 
 /** Call it only for the learner's own practice run, after opening it and after each action. */
-export function saveReplay({ drill, link, debrief }: Screen, learner: string | undefined): void {
-  keepTexts(storageKeys.replayPasses(learner), {
+export function saveReplay(owner: WorkOwner, { drill, link, debrief }: Screen, learner: string | undefined): void {
+  saveFields(owner, storageKeys.replayPasses(learner), {
     ...(link && { [`own.${drill}`]: [link] }),
     ...(debrief?.is_passed && { [`passed.${drill}`]: ['true'] }),
   });

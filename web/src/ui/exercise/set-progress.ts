@@ -3,6 +3,7 @@ import type { ReactiveController, ReactiveElement } from 'lit';
 import type { Verifier } from '../../core/verifier.ts';
 import { restartForNextStudent } from '../next-student.ts';
 import { Progress } from '../progress.ts';
+import { saveWork } from '../saving/save-work.ts';
 
 interface SetElement extends ReactiveElement {
   /** Completion codes that the host page has stored, one per line. */
@@ -57,13 +58,20 @@ export class SetProgress implements ReactiveController {
 
   pass(level: string, code: string): void {
     this.#progress?.add(level, code);
+    this.#save();
     this.#emit('dlq-lab-level-passed', { level, code });
     this.#report();
   }
 
   forget(): void {
     this.#progress?.forget();
+    this.#save();
     this.#report();
+  }
+
+  #save(): void {
+    const progress = this.#progress;
+    if (progress) saveWork(this.#host, progress, () => progress.save(), { codes: progress.unsavedCodes });
   }
 
   readonly #sync = async (event: StorageEvent): Promise<void> => {

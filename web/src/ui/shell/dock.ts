@@ -3,12 +3,14 @@ import { type CSSResult, css, html, nothing, type TemplateResult } from 'lit';
 import { AsyncDirective, type ChildPart, directive } from 'lit/async-directive.js';
 import { type Announcement, answerLine } from '../answer.ts';
 import { withCast } from '../picture/cast.ts';
+import { unsavedNotice, unsavedStyles } from '../saving/notice.ts';
 import type { Text } from '../text/en.ts';
 import { type Controls, controlBar } from './control-bar.ts';
 import { spoken } from './spoken.ts';
 import { hostsOf, type StopLayout } from './stop-layout.ts';
 
 export const dockStyles = css`
+  ${unsavedStyles}
   /* A page that has nothing but the lab, such as a SCORM package's, makes it sticky. */
   :where(.dock) {
     position: var(--dlq-dock-position, static);
@@ -56,7 +58,7 @@ export const dockStyles = css`
     background: var(--aside-soft);
   }
   /* Transparent, so that nothing moves, the focus stays, and a screen reader need not wait. */
-  .dock.pending :is([role='status'], [aria-live]:not(.due), [aria-current='true'] .result),
+  .dock.pending :is([role='status'], [aria-live]:not(.due), [aria-current='true'] .result, .unsaved),
   .dock.pending:not(:has([data-option][aria-current='true'])) :is(.due, [data-option]) {
     opacity: 0;
     pointer-events: none;
@@ -134,7 +136,7 @@ export function dockTemplate(dock: Dock, setup: unknown = nothing, column?: { ta
   const due = controls?.due ? spokenLine('due', controls.due, hasTerms ? withCast(controls.due) : undefined) : nothing;
   return html`<div class="dock ${isPending ? 'pending' : ''}" @keydown=${onKey}>
     <div class="messages">${header}${setup}${column && story}${answerLine(result, count, text.answer.title, hasTerms)}${messages}${due}${column && html`<div class="answers">${inputs}</div>${column.takeaway}`}</div>
-    ${column ? nothing : inputs}${links}${controls ? controlBar(controls, text) : nothing}${footer}
+    ${column ? nothing : inputs}${links}${controls ? controlBar(controls, text) : nothing}${footer}${unsavedNotice(text)}
   </div>`;
 }
 

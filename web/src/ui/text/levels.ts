@@ -13,8 +13,6 @@ export interface Story {
   /** An explanation for each wrong way, by its key. */
   wrong: Record<string, string>;
   done: string;
-  /** Follows `done` in an author's exercise. */
-  handIn?: string;
   /** The language of an author's text, which need not be the page's. */
   lang?: Language;
 }

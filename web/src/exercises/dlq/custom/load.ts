@@ -63,7 +63,7 @@ export async function loadCustomExercise(source: Uint8Array | string | object): 
     const story = inEachLanguage((language) => {
       const lang = text[language] ? language : (Object.keys(text)[0] as Language);
       const own = text[lang] as LifecycleStory;
-      return { ...own, handIn: customWords[lang].handIn, lang };
+      return { ...own, lang };
     });
     const title = inEachLanguage((language) => story[language].title);
     return { exercise: { id: named.name, title, source: new TextDecoder().decode(bytes), verifier: engine, engine, named, story } };

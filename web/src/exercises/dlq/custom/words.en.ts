@@ -5,7 +5,6 @@ import { translated } from '../../../ui/text/language.ts';
 export const words = {
   invalid: (field: string): string => (field ? `The exercise has an error in ${field}.` : 'The exercise cannot be loaded.'),
   used: (used: number, par: number): string => `You took ${counted(used, 'step')}; the reference is ${par}.`,
-  handIn: 'Hand in your completion code, which is below the lab.',
   fromLink: 'This exercise was written by whoever made the link. It is not part of the course.',
   askSender: 'Ask whoever sent the link for a corrected one.',
   links: {

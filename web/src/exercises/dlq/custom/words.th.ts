@@ -4,7 +4,6 @@ import type { CustomWords } from './words.en.ts';
 export const words: CustomWords = {
   invalid: (field) => (field ? `แบบฝึกหัดมีข้อผิดพลาดที่ ${field}:` : 'โหลดแบบฝึกหัดไม่ได้:'),
   used: (used, par) => `คุณใช้ ${used} ขั้น จำนวนอ้างอิงคือ ${par} ขั้น`,
-  handIn: 'ส่งงานด้วยรหัสยืนยันที่อยู่ใต้แล็บ',
   fromLink: 'แบบฝึกหัดนี้เขียนโดยผู้สร้างลิงก์ ไม่ได้เป็นส่วนหนึ่งของคอร์ส',
   askSender: 'ให้ขอลิงก์ที่แก้ไขแล้วจากผู้ส่ง',
   links: {

@@ -1,11 +1,12 @@
 // After a rubric exercise, the learner explains it in their own words and compares that with a model answer. Nothing grades it.
 //
 // The texts are stored as a query string, by exercise.
-import { css, html, nothing, type ReactiveControllerHost } from 'lit';
+import { css, html, nothing, type ReactiveElement } from 'lit';
 import { storageKeys } from '../../../core/storage.ts';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
 import { fold } from '../../../ui/fold.ts';
-import { hasFailedWrite, keepTexts, keptTexts } from '../../../ui/kept-texts.ts';
+import { keptTexts } from '../../../ui/kept-texts.ts';
+import { saveFields } from '../../../ui/saving/save-work.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { ownWordsTexts } from './words.en.ts';
 
@@ -25,7 +26,7 @@ export const ownWordsStyles = css`
 
 const hasQuestion = (exercise: string): exercise is 'last-tick' | 'hold-note' => exercise === 'last-tick' || exercise === 'hold-note';
 
-type Host = ReactiveControllerHost & { learner: string | undefined; language: Language; selfStudy: boolean };
+type Host = ReactiveElement & { learner: string | undefined; language: Language; selfStudy: boolean };
 
 export class OwnWords {
   readonly #host: Host;
@@ -49,12 +50,11 @@ export class OwnWords {
     const words = ownWordsTexts[this.#host.language];
     const { question, answer } = words.exercises[exercise];
     const type = ({ target }: Event): void => {
-      keepTexts(key, { [exercise]: [(target as HTMLTextAreaElement).value] });
+      saveFields(this.#host, key, { [exercise]: [(target as HTMLTextAreaElement).value] }, { isDraft: true });
       this.#host.requestUpdate();
     };
     const copied = this.#lastCopy?.text === text ? this.#lastCopy.result : undefined;
     const content = html`<label class="field"><span>${question}</span><textarea rows="4" maxlength=${MAX_LENGTH} .value=${text ?? ''} @input=${type}></textarea></label>
-      ${hasFailedWrite(key) ? html`<p class="note">${words.unsaved}</p>` : nothing}
       <div class="buttons">
         <button aria-disabled=${!text} @click=${() => text && this.#copy(text)}>${words.copy}</button>
         <span role="status">${toldCopied(copied, words.copied, words.notCopied)}</span>

@@ -9,7 +9,6 @@ export const words = {
   copy: 'Copy my answer',
   copied: 'Copied.',
   notCopied: 'Copying is blocked. Select the text and copy it manually.',
-  unsaved: 'This browser cannot store your answer, so copy it before you leave.',
   exercises: {
     'last-tick': {
       question: 'Why must a redrive not restart the message’s age?',

@@ -41,12 +41,14 @@ function isUndecided({ screen, run, hasCases, isNested }: PanelContext): boolean
 }
 
 export class FirstDecision {
+  readonly #host: Element;
   readonly #run: LabRun;
   readonly #tried = new Set<string>();
   /** The latest choice. It is on screen until the run has another result. */
   #latest: (Shown & { count: number }) | undefined;
 
-  constructor(run: LabRun) {
+  constructor(host: Element, run: LabRun) {
+    this.#host = host;
     this.#run = run;
   }
 
@@ -67,7 +69,7 @@ export class FirstDecision {
     const run = this.#run;
     const decision = this.#decision;
     const isRewound = this.#shown?.copy !== undefined;
-    if (decision === deadLetter) saveFirstFix(option);
+    if (decision === deadLetter) saveFirstFix(this.#host, option);
     const played = option === decision.right ? undefined : playback(decision.options[option] ?? '', SHARED_STEPS);
     if (played) {
       this.#tried.add(`${decision.id} ${option}`);

@@ -75,7 +75,7 @@ export class CaseNavigator {
   constructor(host: LabShell, run: LabRun) {
     this.#host = host;
     this.#run = run;
-    this.firstDecision = new FirstDecision(run);
+    this.firstDecision = new FirstDecision(host, run);
   }
 
   /** A link that was opened since has replaced the entry. */
@@ -243,7 +243,7 @@ export class CaseNavigator {
     // Another tab may have answered since this one opened.
     for (const [answered, saved] of savedAnswers()) this.#answers.set(answered, saved);
     if (!this.#answers.has(name)) this.#answers.set(name, choice);
-    saveAnswers(this.#answers, this.#answers.size > cases.length);
+    saveAnswers(this.#host, this.#answers, this.#answers.size > cases.length);
   }
 
   /** Stores that case 1 is finished, if it is. */

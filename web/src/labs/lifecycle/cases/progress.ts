@@ -5,6 +5,8 @@
 // is the open case's anchor, or a number from an older release; in `localStorage` it is `seen`, once the cases were finished
 // or left.
 import { localStore, sessionStore, storageKeys } from '../../../core/storage.ts';
+import { type Changes, keepTexts, keptTexts } from '../../../ui/kept-texts.ts';
+import { saveFields, type WorkOwner } from '../../../ui/saving/save-work.ts';
 
 export type Choice = 'hold' | 'redrive';
 
@@ -39,7 +41,7 @@ export function savedAnchor(): string | undefined {
 
 export const saveAnchor = (anchor: string): void => void sessionStore.write(PLACE, anchor);
 
-const stored = (): URLSearchParams => new URLSearchParams(localStore.read(ANSWERS) ?? '');
+const stored = (): URLSearchParams => keptTexts(ANSWERS);
 
 /** Cases 2 to 6. */
 const MAIN_CASES = ['known_effect', 'no_effect', 'age', 'body', 'final'];
@@ -54,14 +56,17 @@ export const savedAnswers = (): Map<string, Choice> =>
 
 export const savedFirstFix = (): string | undefined => stored().get('first_fix') ?? undefined;
 
-function save(answers: Map<string, Choice>, complete: string, firstFix: string | undefined): void {
-  const fields = [['version', '2'], ...answers, ['complete', complete], ...(firstFix ? [['first_fix', firstFix]] : [])];
-  localStore.write(ANSWERS, String(new URLSearchParams(fields)));
+/** Every write has the format's version and `complete`. */
+function changesOf(fields: Iterable<[field: string, value: string]>): Changes {
+  const all: [string, string][] = [['version', '2'], ['complete', stored().get('complete') ?? 'false'], ...fields];
+  return Object.fromEntries(all.map(([field, value]) => [field, [value]]));
 }
 
-export const saveAnswers = (answers: Map<string, Choice>, complete: boolean): void => save(answers, String(complete), savedFirstFix());
+export const saveAnswers = (owner: WorkOwner, answers: Map<string, Choice>, complete: boolean): void =>
+  saveFields(owner, ANSWERS, changesOf([...answers, ['complete', String(complete)]]));
 
-export const saveFirstFix = (option: string): void => save(savedAnswers(), stored().get('complete') ?? 'false', savedFirstFix() ?? option);
+export const saveFirstFix = (owner: WorkOwner, option: string): void =>
+  saveFields(owner, ANSWERS, changesOf([['first_fix', savedFirstFix() ?? option]]));
 
 /** The fields of the six cases, which a progress link carries. */
 const isMoved = ([field]: [string, string]): boolean => ['dead_letter', 'first_fix', ...MAIN_CASES].includes(field);
@@ -70,8 +75,11 @@ export const answersToMove = (): [field: string, value: string][] => [...stored(
 
 /** Adds another device's fields, and replaces no first answer. Returns whether they were stored. */
 export function mergeAnswers(moved: Map<string, string>): boolean {
-  const fields = new Map([['complete', 'false'], ...[...moved].filter(isMoved), ...stored(), ['version', '2']]);
-  return localStore.write(ANSWERS, String(new URLSearchParams([...fields])));
+  const answered = stored();
+  return keepTexts(ANSWERS, changesOf([...moved].filter(isMoved).filter(([field]) => !answered.has(field))));
 }
 
-export const clearAnswers = (): void => save(new Map(), 'false', undefined);
+export function clearAnswers(): void {
+  const removed: Changes = Object.fromEntries([...stored().keys()].map((field) => [field, []]));
+  keepTexts(ANSWERS, { ...removed, ...changesOf([['complete', 'false']]) });
+}

@@ -7,7 +7,7 @@ import { storageKey } from '../../../exercises/dlq/manifest.json';
 import { type Headline, headline, headlineStyles } from '../../../ui/decision/headline.ts';
 import { decisionStyles } from '../../../ui/decision/styles.ts';
 import { HandIn, handInStyles } from '../../../ui/exercise/hand-in.ts';
-import { isUnsaved, storageWarning } from '../../../ui/exercise/level.ts';
+import { isUnsaved } from '../../../ui/exercise/level.ts';
 import { type SavedAttempt, saveAttempt, savedAttempt } from '../../../ui/exercise/saved-attempt.ts';
 import { SetProgress } from '../../../ui/exercise/set-progress.ts';
 import type { Player } from '../../../ui/picture/player.ts';
@@ -111,7 +111,7 @@ export abstract class LessonScene extends LabShell {
     if (!this.isSolved || !(isUnsaved(progress) || this.#handIn.isInDock)) return nothing;
     const words = levelsTexts[this.language];
     const view = { code: progress?.solved.get(this.exercise), note: words.codeLead, codes, isOnPlatform: false, language: this.language };
-    return html`<div>${storageWarning(progress, { selfStudy: this.selfStudy }, words)}${this.#handIn.render(view, words)}</div>`;
+    return html`<div>${this.#handIn.render(view, words)}</div>`;
   }
 
   protected content(): TemplateResult {
@@ -120,11 +120,8 @@ export abstract class LessonScene extends LabShell {
       ${this.#handInForm()} ${this.scene()}`;
   }
 
-  /** The rest of the lesson can be read without the core. */
+  /** The page says what failed. The rest of the lesson can be read without the core. */
   protected override render(): TemplateResult | typeof nothing {
-    if (!this.hasFailed) return super.render();
-    const { chrome } = this.text;
-    return html`<div class="card" role="alert"><p class="problem">${chrome.failed}</p><p>${chrome.failedNext}</p></div>
-      ${dock(undefined, 0, { forward: this.next }, this.text)}`;
+    return this.hasFailed ? html`${dock(undefined, 0, { forward: this.next }, this.text)}` : super.render();
   }
 }
