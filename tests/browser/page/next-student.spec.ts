@@ -1,6 +1,7 @@
 // After Next student, no tab shows the last student's work or stores it for the next one.
 import type { BrowserContext, Page } from '@playwright/test';
 import { words as marks } from '../../../web/src/site/hand-in/words.en.ts';
+import { words as map } from '../../../web/src/site/map/words.en.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
 import { words as form } from '../../../web/src/ui/hand-in-form/words.en.ts';
 import { solutionOf } from '../code-driver.ts';
@@ -52,6 +53,19 @@ for (const address of ['levels.html#passing-fault', 'embed.html?lab=levels&level
     await startExercise(page, address);
     await open(page, address);
     await expect(receives(page)).toHaveText('1');
+  });
+}
+
+for (const stop of ['delivery.html#two-workers', 'course.en.html', 'learn.html#end']) {
+  test(`${stop}, open in another tab, is not the next student’s place until they use it`, async ({ page, context }) => {
+    await open(page, stop);
+    await Promise.all([page.waitForEvent('load'), nextStudent(context)]);
+    await whole(page);
+    const other = await context.newPage();
+    await open(other, 'learn.html');
+    await expect(other.getByRole('link', { name: map.start })).toBeVisible();
+    await page.locator('main :is([data-cause], [data-option])').first().press('Enter');
+    await expect(other.getByRole('link', { name: map.start })).toHaveCount(0);
   });
 }
 

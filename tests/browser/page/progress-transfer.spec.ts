@@ -1,6 +1,7 @@
 // Handing in from Practice to the gradebook, and importing codes by link, pasted text and file.
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { words as ending } from '../../../web/src/site/endings/words.en.ts';
 import { words as marks } from '../../../web/src/site/hand-in/words.en.ts';
 import { words as overview } from '../../../web/src/site/text/overview.en.ts';
 import { progressFragment } from '../../../web/src/site/transfer/format.ts';
@@ -8,6 +9,10 @@ import { words } from '../../../web/src/site/transfer/words.en.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
 import { words as form } from '../../../web/src/ui/hand-in-form/words.en.ts';
 import { faults } from '../axe.ts';
+import { referenceCode } from '../drill-reference.ts';
+import { stored } from '../exercise.ts';
+import { whole } from '../lab.ts';
+import { windows } from '../stop-window.ts';
 
 const storedCodes: Record<string, string[]> = JSON.parse(
   readFileSync(new URL('../../stored/completion-codes/1/every-exercise.json', import.meta.url), 'utf8'),
@@ -72,6 +77,47 @@ test('Practice asks before it adds a link, merges without downgrading, and hands
   await button(words.add).click();
   await expect(status).toHaveText(`${words.unsaved(2)} ${words.result(0, 0, 0)}`);
   await expect(page.getByText(marks.others(6))).toBeVisible();
+});
+
+test('a page that closes while it verifies a link has stored none of it, and offers it again', async ({ page }) => {
+  const work = { entries: [FIRST, await referenceCode('missing-row-1'), 'dlqs1.inbox.py.own'], ticks: ['refund'] };
+  const parts = [/dlq1\.first-contact/, /dlq1\.missing-row/, /inbox\.python=own/, /page\.refund/];
+  await page.route('**/incident_bg-*.wasm', () => {}, { times: 1 });
+  await page.goto(`./practice.html?lang=en#${progressFragment(work)}`);
+  // The other set's verifier is on the page by now, so it has finished when this one asks for its module.
+  await Promise.all([page.waitForRequest('**/incident_bg-*.wasm'), page.getByRole('button', { name: words.add }).first().click()]);
+  await expect(page.locator('#codes').getByRole('status')).toHaveText(words.verifying);
+  for (const part of parts) expect(await stored(page)).not.toMatch(part);
+  await page.reload();
+  await page.locator('.offer').getByRole('button', { name: words.add }).click();
+  await expect(page).toHaveURL(/#codes$/);
+  for (const part of parts) expect(await stored(page)).toMatch(part);
+});
+
+test('a chapter’s ending says where the progress is, and its link takes that to another browser', async ({ page, browser }) => {
+  await page.setViewportSize(windows.phone);
+  await page.goto('./learn.html?lang=en#dlq-recap');
+  await whole(page);
+  await expect(page.getByText(ending.rest), 'without any progress').toHaveCount(0);
+  const code = await referenceCode('missing-row-1');
+  await page.evaluate((items) => void Object.assign(localStorage, items), {
+    'dlq-lab-incident-v2': code,
+    'dlq-lab-course-v1': 'decision.refund=1',
+  });
+  await page.reload();
+  await whole(page);
+  await expect(page.getByText(ending.rest)).toContainText('this browser');
+  await page.evaluate(() => Object.assign(navigator.clipboard, { writeText: () => Promise.reject(new Error()) }));
+  await expect(page.getByRole('button', { name: words.copyLink })).toBeInViewport({ ratio: 1 });
+  await page.getByRole('button', { name: words.copyLink }).click();
+  await expect(page.getByLabel(words.link)).toBeFocused();
+  expect(await faults(page)).toEqual([]);
+
+  const other = await browser.newPage();
+  await other.goto(await page.getByLabel(words.link).inputValue());
+  await other.locator('.offer').getByRole('button', { name: words.add }).click();
+  await expect(other.locator('#codes').getByRole('status')).toContainText(`${words.result(1, 0, 0)} ${words.ticked(1)}`);
+  await other.close();
 });
 
 test('hand-ins from one computer name their students, and the teacher settles what is in doubt', async ({ page }) => {

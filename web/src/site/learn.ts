@@ -1,8 +1,10 @@
 // The Learn page: the map or, by its fragment, a chapter's ending, the review and the finish, the checklist or the glossary.
 import { html, nothing } from 'lit';
+import { arriveAt } from './arrival.ts';
 import { checklist } from './checklist.ts';
 import type { SiteContext } from './context.ts';
 import { type Part, partsOf, stopAt } from './course.ts';
+import { BreakNote } from './endings/break.ts';
 import { endingScreen } from './endings/ending.ts';
 import { setPanel } from './forward-bar.ts';
 import { termList } from './glossary.ts';
@@ -13,7 +15,6 @@ import { ReviewRound } from './review/round.ts';
 import { plainScreen, type Screen } from './screen.ts';
 import type { Completion } from './status.ts';
 import { courseTexts } from './text/course.ts';
-import { recordPosition } from './visits.ts';
 
 function glossary(site: SiteContext): Screen {
   const words = courseTexts[site.language];
@@ -26,17 +27,20 @@ export class LearnPage {
   readonly #redraw: () => void;
   readonly #map: CourseMap;
   #review: ReviewRound | undefined;
+  #breakNote: BreakNote;
 
   constructor(redraw: () => void) {
     this.#redraw = redraw;
     this.#map = new CourseMap(redraw);
+    this.#breakNote = new BreakNote(redraw);
   }
 
   /** Call it when the fragment has changed. The review is a stop of the course. */
   enter(site: SiteContext, fragment: string): void {
     const stop = stopAt(site, fragment);
     this.#review = stop && new ReviewRound(fragment === 'missed', this.#redraw);
-    if (stop) recordPosition(stop.id);
+    arriveAt(stop?.id);
+    this.#breakNote = new BreakNote(this.#redraw);
   }
 
   /** Undefined unless the review has a question to show. */
@@ -54,7 +58,7 @@ export class LearnPage {
     if (fragment === 'checklist')
       return plainScreen(courseTexts[site.language].checklist, html`<div class="site-card">${checklist(site, this.#redraw)}</div>`);
     const ended = partsOf(site).find(({ id }) => (this.#review ? id === 'project' : isChapter(id) && fragment === `${id}-recap`));
-    if (ended) return this.#question(site, fragment) ?? endingScreen(site, ended, completion, error);
+    if (ended) return this.#question(site, fragment) ?? endingScreen(site, ended, completion, error, this.#breakNote);
     return { layout: 'overview map', content: this.#map.render(site, completion, error) };
   }
 }

@@ -1,7 +1,6 @@
 // A chapter's ending, or the finish of the course: what is done, the shop with its rules, and the way on.
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { localStore, storageKeys } from '../../core/storage.ts';
 import { AGENT } from '../../labs/lifecycle/menu.ts';
 import { cast } from '../../ui/picture/cast.ts';
 import { assigned, courseExercises } from '../assigned.ts';
@@ -20,6 +19,7 @@ import { type Completion, gradedAt, openStops, type Status, unverifiedCompletion
 import { type ChapterId, chapters, tools } from '../structure.ts';
 import { navigationTexts } from '../text/navigation.ts';
 import { overviewTexts } from '../text/overview.ts';
+import type { BreakNote } from './break.ts';
 import type { EndingId } from './pins.ts';
 import { pinnedShop } from './shop.ts';
 import { endingsTexts } from './words.en.ts';
@@ -48,7 +48,7 @@ function firstChapterLinks(site: SiteContext): Link[] {
   ];
 }
 
-function chapterWays(site: SiteContext, id: ChapterId, completion: Completion | undefined): Ways {
+function chapterWays(site: SiteContext, id: ChapterId, completion: Completion | undefined, breakNote: BreakNote): Ways {
   const { language } = site;
   const words = endingsTexts[language];
   const parts = partsOf(site);
@@ -68,7 +68,7 @@ function chapterWays(site: SiteContext, id: ChapterId, completion: Completion | 
     actions: html`${hasEveryMark(site) ? html`<p class="so-far">${completion && courseScore(site, completion, words.soFar)}</p>` : nothing}
       <p>${words.onward[id]}</p>
       <div class="buttons"><a class="button primary" data-forward data-action="next-page" href=${next?.href}>${navigationTexts[language].next}: ${name}</a></div>
-      <div class="rest"><small>${localStore.read(storageKeys.course) ? words.rest : nothing}</small>${[...bonus, handInOf(site)].map(textLink)}</div>`,
+      ${breakNote.render(site, completion, [...bonus, handInOf(site)].map(textLink))}`,
     later: [id === 'idempotency' ? bonusLink(site, completion) : nothing, links.map(textLink)],
   };
 }
@@ -105,7 +105,13 @@ function remaining(label: string, links: Link[], counted: (count: number) => str
   </details>`;
 }
 
-export function endingScreen(site: SiteContext, part: Part, completion: Completion | undefined, error: unknown): Screen {
+export function endingScreen(
+  site: SiteContext,
+  part: Part,
+  completion: Completion | undefined,
+  error: unknown,
+  breakNote: BreakNote,
+): Screen {
   const { language } = site;
   const [words, id] = [endingsTexts[language], part.id as EndingId];
   // Verification can only add to what remains, so the list need not wait for it, and push the button away later.
@@ -119,7 +125,7 @@ export function endingScreen(site: SiteContext, part: Part, completion: Completi
   const heading = html`${open.length > 0 ? nothing : html`<p class="done solved">${isDone ? done : nothing}</p>`}
     <h2 tabindex="-1">${open.length > 0 && id !== 'project' ? part.title : words.titles[id]}</h2>
     ${remaining(words.open, links, words.stops)}${remaining(overviewTexts[language].noMark, unmarkedLinks(site, part, atBest), words.exercises)}`;
-  const ways = id === 'project' ? finishWays(site, completion) : chapterWays(site, id, completion);
+  const ways = id === 'project' ? finishWays(site, completion) : chapterWays(site, id, completion, breakNote);
   return {
     layout: `overview split ending ${isDone ? 'complete' : ''}`,
     // A new drawing for each ending, so that its pins appear again.

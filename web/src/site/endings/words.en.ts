@@ -22,7 +22,7 @@ export const words = {
   exercises: (count: number) => counted(count, 'exercise'),
   soFar: (marks: number, total: number) => `Your score so far: ${marks} of ${total} marks`,
   graded: (stop: string) => `${stop} (graded)`,
-  rest: 'Need a break? Your place is saved.',
+  rest: 'Your progress is only in this browser, which may clear it.',
   practice: 'Practice this chapter',
   agent: 'The same decision for an AI agent',
   exercise: 'Exercise',

@@ -21,7 +21,7 @@ export const words: EndingsText = {
   exercises: (count) => `${count} ข้อ`,
   soFar: (marks, total) => `ตอนนี้ได้ ${marks} จาก ${total} คะแนน`,
   graded: (stop) => `${stop} (มีคะแนน)`,
-  rest: 'พักก่อนได้ บันทึกไว้แล้ว',
+  rest: 'ความคืบหน้าเก็บไว้แค่ในเบราว์เซอร์นี้ และอาจถูกลบได้',
   practice: 'ฝึกบทนี้เพิ่ม',
   agent: 'ลองตัดสินใจแบบเดียวกันกับ AI agent',
   exercise: 'แบบฝึกหัด',
