@@ -38,7 +38,7 @@ impl CaseKeys {
     /// Verifies the completion codes in a pasted list. Returns the rows of the teacher's results table.
     ///
     /// # Errors
-    /// When JavaScript runs out of memory.
+    /// Throws when the list is too large.
     pub fn roster(&self, text: &str) -> Result<JsValue, Error> {
         self.0.roster(text)
     }

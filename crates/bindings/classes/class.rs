@@ -1,6 +1,6 @@
 //! The JavaScript class of a class poll: its links, the code of each answer, and the result of a pasted chat.
 
-use bindings::{error, to_js};
+use bindings::{error, from_js, to_js};
 use exercises::class::Poll;
 use js_sys::Error;
 use wasm_bindgen::prelude::*;
@@ -36,12 +36,13 @@ impl ClassPoll {
         to_js(&self.0.view())
     }
 
-    /// Counts the answers in a pasted chat, given as UTF-8. `counted` has, one per line, the similar senders who are other students.
+    /// Counts the answers in a pasted chat, given as UTF-8. `decisions` has `[key, counts]` for each listed answer that the
+    /// teacher has decided on.
     ///
     /// # Errors
-    /// Only if JavaScript cannot allocate the result.
-    pub fn result(&self, pasted: &[u8], counted: &str) -> Result<JsValue, Error> {
-        let counted: Vec<String> = counted.lines().map(str::to_owned).collect();
-        to_js(&self.0.result(&String::from_utf8_lossy(pasted), &counted))
+    /// Throws when the decisions are malformed.
+    pub fn result(&self, pasted: &[u8], decisions: JsValue) -> Result<JsValue, Error> {
+        let decisions: Vec<(String, bool)> = from_js(decisions)?;
+        to_js(&self.0.result(&String::from_utf8_lossy(pasted), &decisions))
     }
 }

@@ -152,7 +152,7 @@ impl LevelsLab {
     /// Verifies the completion codes in a pasted list. Returns the rows of the teacher's results table.
     ///
     /// # Errors
-    /// Only if JavaScript cannot allocate the result.
+    /// Throws when the list is too large.
     pub fn roster(&self, text: &str) -> Result<JsValue, Error> {
         self.0.roster(text)
     }

@@ -1,8 +1,8 @@
 //! The JavaScript class of the gradebook.
 
 use bindings::{from_js, to_js};
-use exercises::Verdict;
-use exercises::gradebook::{Gradebook, MAX_BYTES, MAX_LINES, MAX_STUDENTS};
+use exercises::gradebook::{Gradebook, MAX_STUDENTS};
+use exercises::{MAX_BYTES, MAX_LINES, Verdict};
 use js_sys::Error;
 use wasm_bindgen::prelude::*;
 

@@ -73,8 +73,8 @@ impl DrillLab {
     /// Verifies the completion codes in a pasted list by replaying them. Returns the rows of the teacher's results table.
     ///
     /// # Errors
-    /// Only if JavaScript cannot allocate the result.
+    /// Throws when the list is too large.
     pub fn roster(text: &str) -> Result<JsValue, Error> {
-        to_js(&exercises::drills::verify(text))
+        to_js(&exercises::drills::verify(text).map_err(error::list_too_large)?)
     }
 }

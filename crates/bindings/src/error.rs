@@ -85,6 +85,22 @@ pub fn exercise(problem: &str, field: &str, detail: &str) -> Error {
     error("bad_argument", &[("problem", problem.into()), ("field", field.into()), ("detail", detail.into())])
 }
 
+/// The error for a list of completion codes that is too large. Its code is `bad_argument`, and `detail` has the limits.
+#[cfg(feature = "later-labs")]
+pub fn list_too_large(_: exercises::TooLarge) -> Error {
+    use exercises::{MAX_BYTES, MAX_LINES};
+    let detail = [
+        ("reason", "list_too_large".into()),
+        ("max_bytes", number(MAX_BYTES)),
+        ("max_lines", number(MAX_LINES)),
+    ];
+    let error = error("bad_argument", &detail);
+    error.set_message(&format!(
+        "bad_argument: the list has more than {MAX_LINES} lines or {MAX_BYTES} bytes, so none of it was verified. Split it."
+    ));
+    error
+}
+
 /// An error with a code and no details.
 pub fn coded(code: &str) -> Error {
     error(code, &[])

@@ -1,6 +1,7 @@
 //! A set of exercises for any lab: lookup by name, grading, and creating and verifying completion codes.
 
 use crate::convert::{from_js, to_js};
+use crate::error;
 use exercises::{Code, Graded, Submission, roster};
 use js_sys::Error;
 use serde::de::DeserializeOwned;
@@ -76,9 +77,9 @@ impl<Level: Graded> NamedLevels<Level> {
     /// Verifies the completion codes in a pasted list. Returns the rows of the teacher's results table.
     ///
     /// # Errors
-    /// Only if JavaScript cannot allocate the result.
+    /// Throws when the list is too large.
     pub fn roster(&self, text: &str) -> Result<JsValue, Error> {
-        to_js(&roster(text, &|name| self.find(name)))
+        to_js(&roster(text, &|name| self.find(name)).map_err(error::list_too_large)?)
     }
 }
 
@@ -123,7 +124,7 @@ macro_rules! named_levels {
             /// Verifies the completion codes in a pasted list. Returns the rows of the teacher's results table.
             ///
             /// # Errors
-            /// As `done`.
+            /// Throws when the list is too large.
             pub fn roster(&self, text: &str) -> Result<JsValue, Error> {
                 self.0.roster(text)
             }

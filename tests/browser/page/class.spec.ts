@@ -63,7 +63,7 @@ test('the outcome is withheld until the teacher reveals it, and first answers co
     '[23/12/26, 10:35:00] Tom: dlqa2.abcdefg',
   ].join('\n');
   await page.getByRole('textbox', { name: words.chat }).fill(chat);
-  for (const text of [words.counted(3), words.ignored(1), words.strange('5')]) await expect(page.getByText(text, { exact: true })).toBeVisible();
+  for (const text of [words.counted(3), words.notCounted(1), words.strange('5')]) await expect(page.getByText(text, { exact: true })).toBeVisible();
   const pile = (code: string) => page.locator('.piles > li').filter({ has: page.getByText(code, { exact: true }) });
   await expect(pile('REDRIVEN')).not.toContainText('Malee');
   await page.getByRole('checkbox', { name: words.showNames }).check();
@@ -145,8 +145,8 @@ test('an emoji alone is no name, and the teacher can count an answer whose sende
   await chat.fill(['🌸 Malee 🌸', '🌸 Ploy', 'Nong มาลี', 'Nong แซม'].map((name) => `10:32 ${name} ${code}`).join('\n'));
   const expectAnswers = (count: number) => expect(page.getByRole('status').getByText(words.counted(count), { exact: true })).toBeVisible();
   await expectAnswers(3);
-  const listed = page.getByRole('group', { name: words.similar }).getByRole('checkbox');
-  await expect(listed).toHaveAccessibleName(words.similarSender(4, 'Nong แซม', 'Nong มาลี'));
+  await page.getByText(words.uncountedAnswers(1)).click();
+  const listed = page.getByRole('checkbox', { name: words.listedAnswer(4, words.reasons.similarName('Nong มาลี')) });
   await listed.check();
   await expectAnswers(4);
   await page.getByRole('checkbox', { name: words.showNames }).check();

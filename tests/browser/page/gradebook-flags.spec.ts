@@ -62,6 +62,25 @@ test('one answer joins the rows of every student whose ID is written in two ways
   await expect(page.locator('tbody .total')).toHaveText(['2', '2', '2', '2', '2']);
 });
 
+test('a student who spells their room in two ways keeps two totals, and the gradebook asks about them', async ({ page }) => {
+  await open(page, 'teach.html#codes');
+  await grade(page, `Name,Room,Seat,Codes\nMalee,M.5/1,7,${storedCodes.levels.join(' ')}\nMalee,5/1,7,`);
+  await expect(page.locator('tbody .total')).toHaveText(['2?', '0?']);
+  await expect(page.getByRole('radiogroup')).toContainText(words.doubts.similar_seat);
+  await page.getByRole('radio', { name: words.oneStudent }).check();
+  await expect(page.locator('tbody .total')).toHaveText(['2']);
+});
+
+test('one answer joins the rows of every student whose name is written in two orders', async ({ page }) => {
+  await open(page, 'teach.html#codes');
+  const rows = ['Anan', 'Krit', 'Ploy', 'Suda'].map((name) => `Suksai ${name},\n${name} Suksai,${storedCodes.levels.join(' ')}`);
+  await grade(page, ['Name,Codes', ...rows].join('\n'));
+  const question = page.getByRole('radiogroup');
+  await expect(question).toHaveAccessibleName(/^Suksai Anan = Anan Suksai, .* and 1 more$/);
+  await question.getByRole('radio', { name: words.oneStudentEach }).check();
+  await expect(page.locator('tbody .total')).toHaveText(['2', '2', '2', '2']);
+});
+
 test('the unedited template is not graded, and an edited one is in the heading and the total', async ({ page }) => {
   await open(page, 'teach.html#exercise');
   await page.getByText(authoring.write).click();

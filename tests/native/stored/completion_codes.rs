@@ -126,7 +126,7 @@ fn verify_in_folder<L: Graded + DeserializeOwned>(codes: &str, folder: &str) -> 
 
 fn verify<L: Graded>(codes: &str, exercises: impl IntoIterator<Item = (String, L)>) -> Vec<Row> {
     let exercises: BTreeMap<_, _> = exercises.into_iter().collect();
-    roster(codes, &|name| exercises.get(name))
+    roster(codes, &|name| exercises.get(name)).unwrap()
 }
 
 #[derive(Deserialize)]
@@ -143,7 +143,7 @@ fn solved(codes: &str) -> Vec<String> {
         verify(codes, cases),
         verify_in_folder::<PatternExercise>(codes, "patterns"),
         verify(codes, [(id.clone(), custom)]),
-        drills::verify(codes),
+        drills::verify(codes).unwrap(),
     ];
     let right = rows.into_iter().flatten().filter(|row| row.verdict == Verdict::Right);
     let mut names: Vec<_> = right.map(|row| row.level.replace(&id, "custom")).collect();

@@ -65,7 +65,8 @@ fn drill_runs_end_with_the_same_result_and_their_codes_count() {
             assert_fields(&result_of(&run), &result, &link);
             assert_eq!(drills::code(&run).is_some(), code.is_some(), "{link}");
             if let Some(code) = code {
-                let rows: Vec<_> = drills::verify(&code).iter().map(|row| (row.verdict, row.used)).collect();
+                let rows: Vec<_> =
+                    drills::verify(&code).unwrap().iter().map(|row| (row.verdict, row.used)).collect();
                 assert_eq!(rows, [(Verdict::Right, Some(run.console().elapsed()))], "{code}");
             }
         }

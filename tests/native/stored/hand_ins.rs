@@ -26,7 +26,7 @@ fn hand_ins_carry_the_same_codes() {
 #[test]
 fn hand_ins_credit_their_drills_to_the_same_student() {
     for (HandIn { name, id, lines, .. }, solved) in hand_ins().into_iter().zip([1, 5]) {
-        let rows = drills::verify(&lines.join("\n"));
+        let rows = drills::verify(&lines.join("\n")).unwrap();
         let passed = rows.iter().filter(|row| row.verdict == Verdict::Right);
         let students: Vec<_> = passed.map(|row| row.name.as_str()).collect();
         assert_eq!(students, vec![format!("{id} {name}").trim(); solved]);

@@ -31,4 +31,7 @@ export interface ErrorDetail {
   column?: number;
   limit?: number;
   reason?: string;
+  /** The limits on a list of completion codes, with the reason `list_too_large`. */
+  max_bytes?: number;
+  max_lines?: number;
 }

@@ -2,7 +2,7 @@
 import { html, nothing, render } from 'lit';
 import { track } from '../core/pending-work.ts';
 import { neverRestart, restartForNextStudent } from '../ui/next-student.ts';
-import { readCompletion, verifyCodes } from './completion.ts';
+import { readCompletion } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf } from './course.ts';
 import { migratePosition } from './earlier-position.ts';
@@ -19,6 +19,7 @@ import { loadTeachCards, type TeachActions, type TeachState, teachPage, teachVie
 import { headerTexts } from './text/header.ts';
 import { overviewTexts } from './text/overview.ts';
 import { toolsPage } from './toolbox.ts';
+import { verifyList } from './verification.ts';
 
 type OnStop = (position: Position | undefined) => void;
 
@@ -28,7 +29,12 @@ class OverviewPage implements TeachActions {
   readonly #main: HTMLElement;
   readonly #page: Overview;
   readonly #onStop: OnStop;
-  readonly #teach: TeachState = { codes: '', drill: 'payments-v2', variant: '', offersEarlierDrills: usesEarlierDrills() };
+  readonly #teach: TeachState = {
+    verification: { list: '', isLongPaste: false },
+    drill: 'payments-v2',
+    variant: '',
+    offersEarlierDrills: usesEarlierDrills(),
+  };
   readonly #learn = new LearnPage(() => this.show());
   readonly #handIn = new HandInScreen({
     redraw: () => this.show(),
@@ -70,10 +76,10 @@ class OverviewPage implements TeachActions {
   };
 
   readonly verify = (): void => {
-    const { codes } = this.#teach;
+    const { verification } = this.#teach;
     void this.#run(async () => {
-      const rows = await verifyCodes(exerciseSetsOf(this.#site), codes);
-      if (codes === this.#teach.codes) this.#teach.rows = rows;
+      // A list that is edited meanwhile is another object, so it does not get this outcome.
+      verification.outcome = await verifyList(this.#site, verification.list);
     });
   };
 

@@ -7,13 +7,16 @@
 //! A [`Poll`] is one run of a question. It has its own codes, and can withhold the outcome.
 
 mod poll;
+mod review;
+mod senders;
 mod tally;
 
 use lifecycle::{Answer, Lifecycle, Move, ProspectView, Session, SessionViews as _};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-pub use poll::{OtherPoll, Poll, PollChoice, PollPage, PollResult, PollView, SimilarSender};
+pub use poll::{OtherPoll, Poll, PollChoice, PollPage, PollResult, PollView};
+pub use review::{ListedAnswer, ListingReason, Review};
 
 /// The prefix of a version 1 answer code. A phone keyboard may capitalize its first character.
 const MARK: &str = "dlqa1.";

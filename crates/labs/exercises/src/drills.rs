@@ -4,6 +4,7 @@
 //! link, without overwritten statements, and shortened as `crates/labs/incident/src/play/code_steps.rs` describes.
 
 use crate::code::{Code, Graded};
+use crate::input_limit::TooLarge;
 use crate::level::Submission;
 use crate::roster::{Row, roster};
 use incident::{DrillId, Run, Variant};
@@ -33,7 +34,10 @@ pub fn code(run: &Run) -> Option<String> {
 }
 
 /// Replays the drill codes of a teacher's list, as [`roster`] does. `used` is the incident's duration in minutes.
-pub fn verify(text: &str) -> Vec<Row> {
+///
+/// # Errors
+/// As [`roster`].
+pub fn verify(text: &str) -> Result<Vec<Row>, TooLarge> {
     let drills: Vec<_> = DrillId::all().map(DrillExercise).collect();
     roster(text, &|name| drills.iter().find(|drill| drill.0.name() == name))
 }

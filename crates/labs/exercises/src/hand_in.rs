@@ -16,6 +16,7 @@ use crate::code::{self, CODE_MARK};
 use crate::finder::{self, Found, Kind};
 use base64ct::{Base64UrlUnpadded, Encoding as _};
 use sha2::{Digest, Sha256};
+use std::collections::BTreeMap;
 
 /// The longest name, in characters.
 pub const MAX_NAME: usize = 60;
@@ -179,19 +180,16 @@ impl HandIn {
     }
 }
 
-/// Groups parts into hand-ins, in order of first appearance. Avoids sorts and maps, which would enlarge the exercises' wasm.
+/// Groups parts into hand-ins, in order of first appearance.
 pub(crate) fn assemble(parts: Vec<(u32, Part)>) -> Vec<HandIn> {
     let mut hand_ins: Vec<HandIn> = Vec::new();
-    let mut by_batch: Vec<usize> = Vec::new();
+    let mut places: BTreeMap<String, usize> = BTreeMap::new();
     for (line, part) in parts {
-        let at = by_batch
-            .binary_search_by(|it| hand_ins[*it].first().1.batch.cmp(&part.batch))
-            .unwrap_or_else(|at| {
-                by_batch.insert(at, hand_ins.len());
-                hand_ins.push(HandIn { lines: Vec::new(), parts: Vec::new() });
-                at
-            });
-        let HandIn { lines, parts } = &mut hand_ins[by_batch[at]];
+        let place = *places.entry(part.batch.clone()).or_insert(hand_ins.len());
+        if place == hand_ins.len() {
+            hand_ins.push(HandIn { lines: Vec::new(), parts: Vec::new() });
+        }
+        let HandIn { lines, parts } = &mut hand_ins[place];
         lines.push(line);
         if let Err(at) = parts.binary_search_by_key(&part.index, |(_, it)| it.index) {
             parts.insert(at, (line, part));

@@ -3,10 +3,9 @@
 use crate::code::{Code, Graded, Verdict};
 use crate::finder::{self, Found, Kind};
 use crate::hand_in;
+use crate::input_limit::{MAX_BYTES, MAX_LINES, TooLarge};
 use serde::Serialize;
-
-/// The maximum number of non-empty lines that are read. Split a larger class into two lists.
-pub const MAX_ROWS: usize = 2_000;
+use std::collections::BTreeMap;
 
 /// The result for one line of the roster.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -27,7 +26,7 @@ pub struct Row {
 }
 
 /// Verifies a roster in which each line has a code and, before or after it, a name. Empty lines are skipped; a line without
-/// a code gets [`Verdict::NoCode`]. At most [`MAX_ROWS`] lines are read.
+/// a code gets [`Verdict::NoCode`].
 ///
 /// A row describes the first code of its line. If that code is correct but a later one is damaged or fails, the row describes
 /// the later one, unless its exercise is unknown. [`gradebook`](crate::gradebook) reports every code.
@@ -35,22 +34,33 @@ pub struct Row {
 /// A [hand-in](hand_in) gives a row for each of its codes, under the name that it carries, after the other rows. A damaged or
 /// missing hand-in line is reported as an altered code.
 ///
+/// # Errors
+/// The text exceeds [`MAX_BYTES`] or [`MAX_LINES`]. No part of it is verified.
+///
 /// ```
-/// let rows = exercises::roster("Malee, dlq1.gone.1.c..AAAAAAA\nno code here", &|_| None::<&exercises::Level>);
+/// let rows = exercises::roster("Malee, dlq1.gone.1.c..AAAAAAA\nno code here", &|_| None::<&exercises::Level>)?;
 /// assert_eq!(rows[0].name, "Malee");
 /// assert_eq!(rows[1].verdict, exercises::Verdict::NoCode);
+/// # Ok::<(), exercises::TooLarge>(())
 /// ```
-pub fn roster<'a, L: Graded + 'a>(text: &str, level: &dyn Fn(&str) -> Option<&'a L>) -> Vec<Row> {
+pub fn roster<'a, L: Graded + 'a>(
+    text: &str,
+    level: &dyn Fn(&str) -> Option<&'a L>,
+) -> Result<Vec<Row>, TooLarge> {
+    if text.len() > MAX_BYTES || text.lines().count() > MAX_LINES {
+        return Err(TooLarge);
+    }
     let text = finder::unwrapped(text);
     let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
-    // A cache sorted by code. Many students submit the same code, so each distinct code is replayed once.
+    // Many students submit the same code, so each distinct code is replayed once.
     let mut replayed: Vec<Row> = Vec::new();
+    let mut places: BTreeMap<String, usize> = BTreeMap::new();
     let mut verify = |found: &Found| {
-        let index = replayed.binary_search_by(|row| row.code.cmp(&found.text)).unwrap_or_else(|index| {
-            replayed.insert(index, replay(found, level));
-            index
-        });
-        replayed[index].clone()
+        let place = *places.entry(found.text.clone()).or_insert(replayed.len());
+        if place == replayed.len() {
+            replayed.push(replay(found, level));
+        }
+        replayed[place].clone()
     };
     let is_code = |it: &&Found| matches!(it.kind, Kind::Code | Kind::Damaged | Kind::DamagedHandIn);
     let mut parts = Vec::new();
@@ -71,7 +81,7 @@ pub fn roster<'a, L: Graded + 'a>(text: &str, level: &dyn Fn(&str) -> Option<&'a
         };
         Some(Row { line: number, name: name(line, if has_code { &found } else { &[] }), ..row })
     };
-    let mut rows: Vec<Row> = lines.take(MAX_ROWS).filter_map(read).collect();
+    let mut rows: Vec<Row> = lines.filter_map(read).collect();
     for hand_in in hand_in::assemble(parts) {
         let (first, part) = hand_in.first();
         let name = || [&part.id, " ", &part.name].concat().trim_start().to_owned();
@@ -85,7 +95,7 @@ pub fn roster<'a, L: Graded + 'a>(text: &str, level: &dyn Fn(&str) -> Option<&'a
             ..without_code()
         }));
     }
-    rows
+    Ok(rows)
 }
 
 fn without_code() -> Row {

@@ -104,6 +104,41 @@ export type Level = {
   solution: Submission;
 };
 
+/** An answer that the teacher can count or leave out. */
+export type ListedAnswer = {
+  /** Its line, from 1. */
+  line: number;
+  /** The text of that line, shortened if it is long. */
+  text: string;
+  /** Why it is listed. */
+  reason: ListingReason;
+  /** Whether it is in the tally. */
+  is_counted: boolean;
+  /** Identifies the answer in the teacher's decisions. It stays the same when other messages are added to the chat. */
+  key: string;
+};
+
+/** Why an answer is listed. */
+export type ListingReason =
+  | { kind: 'no_name' }
+  | {
+    kind: 'same_first_word';
+    /** The words that may be the earlier sender's name. */
+    earlier: string;
+  }
+  | {
+    kind: 'similar_name';
+    /** The words that may be the earlier sender's name. */
+    earlier: string;
+  }
+  | {
+    kind: 'same_name';
+    /** That sender's name. */
+    earlier: string;
+  }
+  | { kind: 'same_line' }
+  | { kind: 'quotation' };
+
 /** The fields of a decision note, as the learner typed them. */
 export type NoteForm = {
   /** The message's operation ID. */
@@ -172,12 +207,10 @@ export type PollPage = 'ask' | 'count' | 'reveal';
 
 /** The answers counted in a chat. */
 export type PollResult = {
-  /** Each sender's first answer, and every answer whose sender is unknown. */
+  /** Each sender's first answer and every answer whose sender is unknown, as the teacher's decisions change them. */
   tally: Tally;
-  /** The number of answers that were not counted because their sender, or an earlier code on their line, had already answered. */
-  ignored: number;
-  /** The answers that may be from a new sender or from one who had already answered, in chat order. */
-  similar: Array<SimilarSender>;
+  /** The answers that the teacher can count or leave out. */
+  review: Review;
   /** The other polls on this question whose codes are in the chat, latest first. Those codes are not counted. */
   other_polls: Array<OtherPoll>;
 };
@@ -204,6 +237,20 @@ export type PollView = {
   ask_link: string;
   /** The link to the explanation; null in version 1. */
   reveal_link: string | null;
+};
+
+/** Every answer but the certain first ones. An answer stays in its list whatever the teacher decides. */
+export type Review = {
+  /** The answers that count unless the teacher leaves them out, in chat order. */
+  possible_repeats: Array<ListedAnswer>;
+  /** The answers that count only if the teacher says so, in chat order. */
+  left_out: Array<ListedAnswer>;
+  /** How many of `possible_repeats` count, and have no name. */
+  counted_without_name: number;
+  /** How many of `possible_repeats` count, and have a name that starts like an earlier one. */
+  counted_with_similar_name: number;
+  /** How many answers of either list do not count. */
+  not_counted: number;
 };
 
 /** The result for one line of the roster. */
@@ -241,16 +288,6 @@ export type RubricPoint = {
   name: RubricName;
   /** Whether the note meets the requirement. */
   met: boolean;
-};
-
-/** A sender who is written almost like an earlier one. Their answer counts only if the teacher says so. */
-export type SimilarSender = {
-  /** The line of their first answer, from 1. */
-  line: number;
-  /** The words that may be their name. */
-  sender: string;
-  /** The words that may be the earlier sender's name. */
-  earlier: string;
 };
 
 /** Overrides of the course's default starting state. */

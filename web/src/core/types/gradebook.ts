@@ -49,11 +49,10 @@ export type ColumnGroup = {
 export type Doubt = {
   /** Why the rows may be the same student. */
   kind: DoubtKind;
-  /**
-   * For each row, its ID and name, and its first line in the input (0 if it is only in the class list). For
-   * [`DoubtKind::IdFormat`], the two rows of each student are adjacent.
-   */
+  /** For each row, its ID and name, and its first line in the input (0 if it is only in the class list). */
   rows: Array<[string, number]>;
+  /** Whether `rows` are adjacent pairs, each of which may be one student. One answer covers them all. */
+  has_pairs: boolean;
   /**
    * Identifies this doubt in [`Options::answers`](super::Options::answers). It stays the same when other students' rows are
    * added to the input.
@@ -70,7 +69,12 @@ export type DoubtKind =
   | 'repeated_name'
   | 'similar_sender'
   | 'same_emoji'
-  | 'id_format';
+  | 'id_format'
+  | 'name_order'
+  | 'seat_or_id_differs'
+  | 'same_hand_in_id'
+  | 'similar_seat'
+  | 'seat_as_id';
 
 /** The encoding that was detected. */
 export type Encoding = 'UTF-8' | 'UTF-16' | 'Windows-874';

@@ -96,7 +96,10 @@ export interface VerifyOptions {
   exercises?: readonly (Uint8Array | string | object)[];
 }
 
-/** Replays the completion codes of a list: a line has one code, and perhaps a name. Nothing in a code is trusted. */
+/**
+ * Replays the completion codes of a list: a line has one code, and perhaps a name. Nothing in a code is trusted.
+ * Rejects a list of more than 200,000 lines or 10 MB with {@link Refused}.
+ */
 export async function verifyCodes(list: string | string[], options?: VerifyOptions): Promise<CodeRow[]> {
   return (await import('./verified-codes.ts')).verified(typeof list === 'string' ? list : list.join('\n'), options?.exercises);
 }

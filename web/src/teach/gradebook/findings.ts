@@ -7,7 +7,7 @@ import { type ListName, type Paging, paged } from './pages.ts';
 import type { Titles } from './sets.ts';
 import type { GradebookWords } from './words.en.ts';
 
-/** How many of a doubt's rows are shown, or how many of its pairs, which are only examples of one ID format. */
+/** How many of a doubt's rows are shown, or how many of its pairs, which are only examples. */
 const [MAX_ROWS, MAX_PAIRS] = [20, 3];
 
 /** What can make a student's total too low and is not in its row. */
@@ -49,10 +49,10 @@ export function findings(
       ${needs_exercise ? words.needsExercise : words.reasons[verdict as keyof GradebookWords['reasons']]} <code>${code}</code>`;
   const shared = ({ exercise, variant, students }: SharedCode) =>
     html`<b>${words.variantOf(titles.exercise(exercise), variant)}</b>: ${students.map((index) => studentLabel(table.students[index])).join(', ')}`;
-  const doubt = ([index, { kind, rows, key }]: [number, Doubt]) => {
-    const hasPairs = kind === 'id_format';
+  const doubt = ([index, { kind, rows, has_pairs: hasPairs, key }]: [number, Doubt]) => {
     const labels = rows.map(([name, line]) => (line && !hasPairs ? `${name} (${words.line(line)})` : name));
-    const all = hasPairs ? labels.flatMap((label, at) => (at % 2 ? `${labels[at - 1]} = ${label}` : [])) : labels;
+    const sign = kind === 'seat_as_id' ? '·' : '=';
+    const all = hasPairs ? labels.flatMap((label, at) => (at % 2 ? `${labels[at - 1]} ${sign} ${label}` : [])) : labels;
     const names = all.slice(0, hasPairs ? MAX_PAIRS : MAX_ROWS);
     if (names.length < all.length) names.push(words.more(all.length - names.length));
     const option = (label: string, isOne: boolean) => html`<label class="check">

@@ -9,6 +9,7 @@ import { download } from '../../ui/download.ts';
 import { fileButton } from '../../ui/shell/file-button.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
+import { takeLongPaste } from '../long-paste.ts';
 import { assignmentPanel, bonusQuestion } from './assignment.ts';
 import { findings, warnings } from './findings.ts';
 import { gradesCsv } from './grades-csv.ts';
@@ -20,9 +21,6 @@ import { checkbox, readingPanel } from './reading.ts';
 import { type Course, EXCLUDED_SET, type GradedSet, gradedSets, titlesOf } from './sets.ts';
 import { storeAssignment, storedAssignment } from './stored-assignment.ts';
 import { type GradebookWords, gradebookWords } from './words.en.ts';
-
-/** A longer paste is kept like a file, because laying it out in the field would freeze the page. */
-const MAX_FIELD_LENGTH = 100_000;
 
 const DETECTED = { is_sheet: null, has_header: null, roles: [] };
 
@@ -114,11 +112,8 @@ export class GradebookElement extends LitElement {
   }
 
   readonly #onPaste = (event: ClipboardEvent): void => {
-    const { value, selectionStart, selectionEnd } = event.target as HTMLTextAreaElement;
-    const pasted = event.clipboardData?.getData('text/plain') ?? '';
-    if (pasted.length <= MAX_FIELD_LENGTH) return;
-    event.preventDefault();
-    this.#setInput('', new Blob([value.slice(0, selectionStart), pasted, value.slice(selectionEnd)]));
+    const text = takeLongPaste(event);
+    if (text !== undefined) this.#setInput('', new Blob([text]));
   };
 
   readonly #onDrag = (event: DragEvent): void => {

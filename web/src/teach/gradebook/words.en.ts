@@ -81,6 +81,14 @@ export const words = {
     same_emoji: 'These names start with the same emoji. They are graded separately, unless you say otherwise.',
     id_format:
       'The ID in each pair is written in two ways. Your answer applies to every pair. They are graded separately, unless you say otherwise.',
+    name_order: 'The name in each pair is written in two orders, such as surname first. Your answer applies to every pair.',
+    seat_or_id_differs:
+      'These rows have one name, but their IDs or their seats differ. They count as one student, unless you say otherwise.',
+    same_hand_in_id:
+      'These rows were sent with one student ID, but differ in room, seat or name. They are graded separately, unless you say otherwise.',
+    similar_seat: 'A room, a seat or an ID may have been typed in two ways. These rows are graded separately, unless you say otherwise.',
+    seat_as_id:
+      'Each pair has one ID, but different names and rooms, so the ID may only be a seat number. Your answer applies to every pair.',
   } satisfies Record<DoubtKind, string>,
   more: (count: number) => `and ${count} more`,
   oneStudentEach: 'Each pair is one student',

@@ -3,9 +3,9 @@
 import source from 'core:class';
 import initClass, { ClassPoll } from 'bindings/class.js';
 import { compile } from '../../core/core.ts';
-import type { PollChoice, PollResult, PollView, Tally } from '../../core/types/exercises.ts';
+import type { ListedAnswer, PollChoice, PollResult, PollView, Review, Tally } from '../../core/types/exercises.ts';
 
-export type { PollChoice, PollResult, PollView, Tally };
+export type { ListedAnswer, PollChoice, PollResult, PollView, Review, Tally };
 
 /** What the teacher sets. Without an ID, a new poll starts. */
 export type PollSettings = Pick<PollView, 'question' | 'id' | 'withholds' | 'note'>;
@@ -28,9 +28,9 @@ export class Poll {
     return ClassPoll.teacherLink(question, id, withholds, note);
   }
 
-  /** `counted` has the similar senders who are other students. */
-  result(chat: string, counted: Iterable<string> = []): PollResult {
-    return this.#poll.result(new TextEncoder().encode(chat), [...counted].join('\n')) as PollResult;
+  /** `decisions` says whether each listed answer that the teacher has decided on counts, by its key. */
+  result(chat: string, decisions: ReadonlyMap<string, boolean> = new Map()): PollResult {
+    return this.#poll.result(new TextEncoder().encode(chat), [...decisions]) as PollResult;
   }
 
   correctChoice(): PollChoice | undefined {

@@ -16,6 +16,7 @@ import './lab-question.ts';
 import { pilesPicture } from './piles.ts';
 import { firstQuestion, isPrepared, questionList } from './prepared.ts';
 import './question.ts';
+import { reviewLists, reviewSummary } from './review.ts';
 import { openScenario, type Scenario, wordingOf } from './scenario.ts';
 import { solution } from './solution.ts';
 import { styles } from './styles.ts';
@@ -50,8 +51,8 @@ export class ClassLabElement extends LabShell {
 
   #lifecycle: LifecycleEngine | undefined;
   #customQuestion = '';
-  /** The senders who are written like an earlier one, and whom the teacher counts as other students. */
-  readonly #counted = new Set<string>();
+  /** Whether each listed answer that the teacher has decided on counts, by its key. */
+  readonly #decisions = new Map<string, boolean>();
 
   get #words(): ClassText {
     return classTexts[this.language];
@@ -91,7 +92,7 @@ export class ClassLabElement extends LabShell {
     if (!isPrepared(question)) this.#customQuestion = question;
     this.isRevealed = false;
     if (this.isSample) this.chat = this.#sampleChat(poll);
-    this.current = { poll, scenario: openScenario(question, this.#lifecycle), result: poll.result(this.chat, this.#counted) };
+    this.current = { poll, scenario: openScenario(question, this.#lifecycle), result: poll.result(this.chat, this.#decisions) };
     this.setLink(poll.view.link);
     return poll;
   }
@@ -110,7 +111,7 @@ export class ClassLabElement extends LabShell {
     if (isSample !== this.isSample) this.isRevealed = false;
     this.isSample = isSample;
     this.chat = chat;
-    this.current = { ...current, result: current.poll.result(chat, this.#counted) };
+    this.current = { ...current, result: current.poll.result(chat, this.#decisions) };
   }
 
   protected content(): unknown {
@@ -186,7 +187,7 @@ export class ClassLabElement extends LabShell {
     const restart = () => {
       this.chat = '';
       this.isSample = false;
-      this.#counted.clear();
+      this.#decisions.clear();
       this.#change(poll, { id: null, withholds: poll.view.withholds || !poll.view.id });
     };
     return this.#classLink(poll.view.ask_link, words.link, words.shareNote, html`<button @click=${restart}>${words.newPoll}</button>`);
@@ -194,7 +195,7 @@ export class ClassLabElement extends LabShell {
 
   #collecting(current: Current): TemplateResult {
     const { poll, result } = current;
-    const { tally, ignored, other_polls } = result;
+    const { tally, review, other_polls } = result;
     const words = this.#words;
     const count = answerCount(result);
     // Typing or pasting replaces the sample, so that its answers are never counted with the class's.
@@ -204,33 +205,25 @@ export class ClassLabElement extends LabShell {
     const type = ({ inputType, target }: InputEvent) =>
       this.#count(current, (target as HTMLTextAreaElement).value, this.isSample && inputType.startsWith('delete'));
     const toggleSample = () => this.#count(current, this.isSample ? '' : this.#sampleChat(poll), !this.isSample);
+    const decide = (key: string, counts: boolean) => {
+      this.#decisions.set(key, counts);
+      this.#count(current, this.chat, this.isSample);
+    };
     const [latest] = other_polls;
     const otherCodes = other_polls.reduce((sum, { codes }) => sum + codes, 0);
+    // The count follows the lists, so that their checkboxes stay in place when it gains or loses a sentence.
     return html`<label class="field">
         <span class="unseen">${words.chat}</span>
         <textarea rows="3" dir="auto" autocomplete="off" spellcheck="false" .value=${this.chat} @beforeinput=${dropSample} @input=${type}></textarea>
       </label>
       <p class="note">${words.chatNote}</p>
       ${this.isSample || !this.chat.trim() ? html`<button @click=${toggleSample}>${this.isSample ? words.removeSample : words.trySample}</button>` : nothing}
-      <p role="status"><b>${count > 0 ? words.counted(count) : words.none}</b> ${ignored > 0 ? html`<span>${words.ignored(ignored)}</span>` : nothing}</p>
-      ${result.similar.length > 0 ? this.#similarSenders(current) : nothing}
+      ${reviewLists(review, decide, words)}
+      <p role="status"><b>${count > 0 ? words.counted(count) : words.none}</b> ${reviewSummary(review, words)}</p>
       ${latest ? html`<p class="problem">${words.otherPoll(otherCodes)}</p>` : nothing}
       ${latest && count === 0 ? html`<button @click=${() => this.#change(poll, { id: latest.id })}>${words.openOtherPoll}</button>` : nothing}
       ${tally.strange.length > 0 ? html`<p class="problem">${words.strange(tally.strange.join(', '))}</p>` : nothing}
       ${tally.left_out > 0 ? html`<p class="problem">${words.leftOut(tally.left_out)}</p>` : nothing}`;
-  }
-
-  #similarSenders(current: Current): TemplateResult {
-    const words = this.#words;
-    const option = ({ line, sender, earlier }: PollResult['similar'][number]) =>
-      checkbox(words.similarSender(line, sender, earlier), this.#counted.has(sender), (counts) => {
-        this.#counted[counts ? 'add' : 'delete'](sender);
-        this.#count(current, this.chat, this.isSample);
-      });
-    return html`<div class="similar" role="group" aria-labelledby="similar">
-      <p class="problem" id="similar">${words.similar}</p>
-      ${current.result.similar.map(option)}
-    </div>`;
   }
 
   #results({ poll, scenario, result }: Current): TemplateResult | typeof nothing {

@@ -72,11 +72,22 @@ const own = css`
     align-self: center;
     flex: 1 1 10rem;
   }
-  .similar {
+  .caveat {
+    display: block;
+  }
+  .listed-answers {
+    max-height: 16rem;
+    overflow: auto;
     overflow-wrap: anywhere;
   }
-  .similar .check {
+  .listed-answers .check {
     display: flex;
+    /* The list would cut off a focus ring at its edge. */
+    padding: 0.3rem 0.4rem;
+  }
+  .listed-answers code {
+    display: block;
+    color: var(--ink-soft);
   }
   .answer p {
     margin: 0;

@@ -72,6 +72,10 @@ export const words = {
   teacher: 'Verify completion codes',
   teacherLead: 'Paste hand-ins, or one code per line with an optional name. Each code is replayed in your browser. It proves that its steps solve the exercise, not who took them.',
   teacherList: 'Codes',
+  longPaste: 'Your paste is too long to show, but all of it is kept. Type or paste above to replace it.',
+  listTooLarge: (bytes: number, lines: number) =>
+    `This list is too large, so none of it was verified. The limits are ${bytes / 1e6} MB and ${lines.toLocaleString('en')} lines. Split it by class.`,
+  firstRows: (count: number) => `The table shows the first ${count} rows. Select Save as CSV for all of them.`,
   check: 'Verify codes',
   csv: 'Save as CSV',
   // Gradebooks read these headings and verdicts from the CSV, so they do not change.

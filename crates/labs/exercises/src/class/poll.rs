@@ -20,12 +20,11 @@
 //! prediction. One of version 1 is `dlqa1.` and seven characters derived from the question and the prediction, so it counts
 //! in every poll on that question.
 
-use super::{ALPHABET, Question, Tally, checksum, tally};
+use super::{ALPHABET, Question, Review, Tally, checksum, tally};
 use base64ct::{Base64UrlUnpadded, Encoding as _};
 use lifecycle::{Answer, Link, ProspectView, Variant};
 use machine::LinkFault;
 use serde::Serialize;
-use std::collections::BTreeMap;
 
 /// The maximum length of a teacher's note, in characters.
 const MAX_NOTE: usize = 200;
@@ -64,7 +63,7 @@ pub enum PollPage {
 /// let [first, second, ..] = &view.choices[..] else { unreachable!() };
 /// let result = poll.result(&format!("Malee: {}\nMalee: {}", first.code, second.code), &[]);
 /// assert_eq!(result.tally.piles[0].names, ["Malee"]);
-/// assert_eq!(result.ignored, 1);
+/// assert_eq!(result.review.not_counted, 1);
 /// # Ok::<(), machine::LinkFault>(())
 /// ```
 pub struct Poll {
@@ -116,26 +115,12 @@ pub struct PollChoice {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PollResult {
-    /// Each sender's first answer, and every answer whose sender is unknown.
+    /// Each sender's first answer and every answer whose sender is unknown, as the teacher's decisions change them.
     pub tally: Tally,
-    /// The number of answers that were not counted because their sender, or an earlier code on their line, had already answered.
-    pub ignored: u32,
-    /// The answers that may be from a new sender or from one who had already answered, in chat order.
-    pub similar: Vec<SimilarSender>,
+    /// The answers that the teacher can count or leave out.
+    pub review: Review,
     /// The other polls on this question whose codes are in the chat, latest first. Those codes are not counted.
     pub other_polls: Vec<OtherPoll>,
-}
-
-/// A sender who is written almost like an earlier one. Their answer counts only if the teacher says so.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct SimilarSender {
-    /// The line of their first answer, from 1.
-    pub line: u32,
-    /// The words that may be their name.
-    pub sender: String,
-    /// The words that may be the earlier sender's name.
-    pub earlier: String,
 }
 
 /// Another poll on the same question.
@@ -231,31 +216,20 @@ impl Poll {
 
     /// Counts a pasted chat. Codes of version 1 name no poll, so they count in every poll on their question.
     ///
-    /// `counted` has each [`SimilarSender::sender`] who, according to the teacher, is another student.
-    pub fn result(&self, pasted: &str, counted: &[String]) -> PollResult {
+    /// `decisions` has the [key](super::ListedAnswer::key) of each listed answer that the teacher has decided on, and
+    /// whether it counts.
+    pub fn result(&self, pasted: &str, decisions: &[(String, bool)]) -> PollResult {
         let choices = self.question.codes();
-        // For each other poll's ID, the position of its last code and the number of its codes.
-        let mut others: BTreeMap<String, (usize, u32)> = BTreeMap::new();
-        let mut position = 0;
-        let result = tally::count(&choices, pasted, counted, |code| {
-            position += 1;
+        tally::count(&choices, pasted, decisions, |code| {
             let Some(id) = code.strip_prefix(CODE_PREFIX).and_then(|rest| rest.get(..ID_LENGTH)) else {
                 return tally::Match::among(&choices, code);
             };
             match choices.iter().position(|(choice, _)| self.code(id, choice.answer) == code) {
                 None => tally::Match::Invalid,
                 Some(choice) if self.id.as_deref() == Some(id) => tally::Match::Choice(choice),
-                Some(_) => {
-                    let (last, codes) = others.entry(id.to_owned()).or_default();
-                    (*last, *codes) = (position, *codes + 1);
-                    tally::Match::OtherPoll
-                }
+                Some(_) => tally::Match::OtherPoll(id.to_owned()),
             }
-        });
-        let mut others: Vec<_> = others.into_iter().collect();
-        others.sort_by_key(|(_, (last, _))| std::cmp::Reverse(*last));
-        let other_polls = others.into_iter().map(|(id, (_, codes))| OtherPoll { id, codes }).collect();
-        PollResult { other_polls, ..result }
+        })
     }
 
     /// The code of an answer. It does not depend on the note or the feedback setting, so changing those keeps posted codes valid.

@@ -13,19 +13,33 @@ pub(crate) struct Sender {
     pub(crate) name: String,
     /// The words, exactly as written, that may be the name. Where the format does not delimit it, some may be the message.
     pub(crate) words: Vec<String>,
+    /// Whether the format or a colon marks where the name ends.
+    pub(crate) is_delimited: bool,
 }
 
 impl Sender {
     /// A sender whose name the format delimits.
     pub(super) fn marked(name: String) -> Self {
-        Sender { words: name.split(' ').map(str::to_owned).collect(), name }
+        Sender { words: name.split(' ').map(str::to_owned).collect(), name, is_delimited: true }
     }
 
     /// A sender whose name is somewhere in `text`, before any colon.
     fn within(name: String, text: &str) -> Self {
+        let is_delimited = text.contains(": ") || text.ends_with(':');
         let text = text.split_once(": ").map_or(text, |(name, _)| name);
         let text = text.trim_matches([' ', '\t', ',', ';', ':', '-', '•', '"']);
-        Sender { name, words: text.split_whitespace().take(MAX_WORDS + 1).map(str::to_owned).collect() }
+        let words = text.split_whitespace().take(MAX_WORDS + 1).map(str::to_owned).collect();
+        Sender { name, words, is_delimited }
+    }
+
+    /// The words that may be the name, as one text.
+    pub(crate) fn written(&self) -> String {
+        self.words.join(" ")
+    }
+
+    /// The first word that is not an emoji, in lowercase.
+    pub(crate) fn first_word(&self) -> String {
+        self.words.iter().find(|word| !names::is_symbols(word)).map_or_default(|word| names::key(word))
     }
 
     /// The name in lowercase, for comparison, and as it is shown. An emoji alone is no name, so the next word is added to it.

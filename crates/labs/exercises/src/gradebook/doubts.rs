@@ -1,17 +1,12 @@
-//! Finds "doubts", the pairs of rows that may be the same student, and applies the teacher's answer to each.
+//! Describes "doubts", the questions about rows that may be the same student, and applies the teacher's answer to each.
 
+use super::Submission;
 use super::names::{id_key, key};
 use super::namesakes::Namesakes;
+use super::pairs::{self, Pair};
 use super::students::{self, Identity, Student};
-use super::{Submission, id_formats};
 use serde::Serialize;
-use std::collections::{BTreeMap, BTreeSet};
-
-/// When many rows share a name, ID or email address, each is paired with at most this many of the earliest.
-const MAX_PAIRED: usize = 6;
-
-/// The key of the one doubt of the kind [`DoubtKind::IdFormat`].
-const ID_FORMAT_KEY: &str = "ID format";
+use std::collections::BTreeMap;
 
 /// Whether the rows of each answered doubt are one student, by the doubt's key.
 pub(super) type Answers<'a> = BTreeMap<&'a str, bool>;
@@ -27,7 +22,7 @@ pub enum DoubtKind {
     SameId,
     /// The rows have the same email address but different names or IDs. By default, they are merged unless the IDs differ.
     SameEmail,
-    /// The rows have the same name, and one of them has no email address and no ID, or only an ID from a hand-in.
+    /// The rows have the same name, in any order, and one of them has no email address and no ID, or only an ID from a hand-in.
     SameName,
     /// Spreadsheet rows have the same name, and one has no ID, email address or hand-in. By default, they are one student.
     RepeatedName,
@@ -37,6 +32,28 @@ pub enum DoubtKind {
     SameEmoji,
     /// Pairs of rows have IDs that differ only in format, or one is a participant number. By default, they are not merged.
     IdFormat,
+    /// Pairs of rows have one name in two orders, such as surname first. By default, they are merged only if they have one ID.
+    NameOrder,
+    /// Rows with one name have one seat and different IDs, or the reverse. By default, they are one student.
+    SeatOrIdDiffers,
+    /// The rows' hand-ins have the same ID, but their seats are written differently. By default, they are not merged.
+    SameHandInId,
+    /// The rows may have the same seat, or have one name and part of a seat in common. By default, they are not merged.
+    SimilarSeat,
+    /// Pairs of rows in different rooms, with different names, have one ID that may be a seat number.
+    SeatAsId,
+}
+
+impl DoubtKind {
+    /// The key of this kind's one doubt, if that covers every such pair of rows.
+    fn shared_key(self) -> Option<&'static str> {
+        match self {
+            DoubtKind::IdFormat => Some("ID format"),
+            DoubtKind::NameOrder => Some("name order"),
+            DoubtKind::SeatAsId => Some("seat as ID"),
+            _ => None,
+        }
+    }
 }
 
 /// Rows that may or may not be one student.
@@ -45,15 +62,20 @@ pub enum DoubtKind {
 pub struct Doubt {
     /// Why the rows may be the same student.
     pub kind: DoubtKind,
-    /// For each row, its ID and name, and its first line in the input (0 if it is only in the class list). For
-    /// [`DoubtKind::IdFormat`], the two rows of each student are adjacent.
+    /// For each row, its ID and name, and its first line in the input (0 if it is only in the class list).
     pub rows: Vec<(String, u32)>,
+    /// Whether `rows` are adjacent pairs, each of which may be one student. One answer covers them all.
+    pub has_pairs: bool,
     /// Identifies this doubt in [`Options::answers`](super::Options::answers). It stays the same when other students' rows are
     /// added to the input.
     pub key: String,
 }
 
-type Pair = (DoubtKind, [usize; 2]);
+impl Doubt {
+    pub(super) fn new(kind: DoubtKind, rows: Vec<(String, u32)>, key: String) -> Self {
+        Doubt { kind, rows, has_pairs: kind.shared_key().is_some(), key }
+    }
+}
 
 /// A union-find over students, with the pairs that must not be merged.
 struct Merges<'a> {
@@ -116,36 +138,32 @@ pub(super) fn resolve(
     students: &mut Vec<Student>,
     owners: &mut [Option<usize>],
 ) -> Vec<Doubt> {
-    let found = pairs(disagreements, &namesakes.compared, students, owners);
+    let found = pairs::find(submissions, disagreements, &namesakes.compared, students, owners);
     let described = describe(&found, submissions, students, owners);
-    let for_all = given.get(ID_FORMAT_KEY).copied();
-    // Unless the teacher objects, these students are as well identified as their spreadsheet rows.
-    let mut is_identified: Vec<bool> = students.iter().map(is_identified).collect();
-    for (_, pair) in found.iter().filter(|(kind, _)| *kind == DoubtKind::IdFormat && for_all != Some(false)) {
-        let has_identified = pair.iter().any(|it| is_identified[*it]);
-        for student in pair {
-            is_identified[*student] = has_identified;
-        }
-    }
-    let mut id_format = Doubt { kind: DoubtKind::IdFormat, rows: Vec::new(), key: ID_FORMAT_KEY.to_owned() };
+    let is_identified = identified(&found, given, students);
     let (mut doubts, mut pairs, mut answers) = (namesakes.doubts, Vec::new(), Vec::new());
-    for ((kind, pair), doubt) in found.into_iter().zip(described) {
+    let mut shared: Vec<Doubt> = Vec::new();
+    for (pair, doubt) in found.into_iter().zip(described) {
         let answer = given.get(&*doubt.key).copied();
-        match (kind, answer) {
-            (DoubtKind::SameName, None) if pair.iter().all(|it| is_identified[*it]) => continue,
-            (DoubtKind::IdFormat, None) => {
-                id_format.rows.extend(doubt.rows);
-                answers.push(for_all);
+        match (pair.question.shared_key(), answer) {
+            (None, None)
+                if pair.kind == DoubtKind::SameName && pair.students.iter().all(|it| is_identified[*it]) =>
+            {
+                continue;
+            }
+            (Some(key), None) => {
+                match shared.iter_mut().find(|it| it.key == key) {
+                    Some(known) => known.rows.extend(doubt.rows),
+                    None => shared.push(Doubt::new(pair.question, doubt.rows, key.to_owned())),
+                }
+                answers.push(given.get(key).copied());
             }
             _ => {
                 doubts.push(doubt);
                 answers.push(answer);
             }
         }
-        pairs.push((kind, pair));
-    }
-    if !id_format.rows.is_empty() {
-        doubts.insert(0, id_format);
+        pairs.push(pair);
     }
     let (roots, open) = settle(&pairs, &answers, students);
 
@@ -160,7 +178,27 @@ pub(super) fn resolve(
     }
     owners.iter_mut().flatten().for_each(|owner| *owner = roots[*owner]);
     students::in_order(students, owners);
-    doubts
+    [shared, doubts].concat()
+}
+
+/// Whether each student is identified. A hand-in is as well identified as its spreadsheet row if their IDs differ in format
+/// and the teacher does not object, or if their names differ in order and the teacher agrees.
+fn identified(pairs: &[Pair], given: &Answers, students: &[Student]) -> Vec<bool> {
+    let mut is_identified: Vec<bool> = students.iter().map(Student::is_identified).collect();
+    for Pair { question, students: pair, .. } in pairs {
+        let answer = question.shared_key().and_then(|key| given.get(key)).copied();
+        let is_one = match question {
+            DoubtKind::IdFormat => answer != Some(false),
+            DoubtKind::NameOrder => answer == Some(true),
+            _ => false,
+        };
+        if is_one && pair.iter().any(|it| is_identified[*it]) {
+            for student in pair {
+                is_identified[*student] = true;
+            }
+        }
+    }
+    is_identified
 }
 
 /// Returns the student that each student is merged into, and the students who are still in an unresolved doubt.
@@ -171,27 +209,30 @@ fn settle(pairs: &[Pair], answers: &[Option<bool>], students: &[Student]) -> (Ve
         students,
         parents: (0..students.len()).collect(),
         ids: students.iter().map(|student| id_key(&student.identity.id)).collect(),
-        apart: with(Some(false)).map(|(_, pair)| pair).collect(),
+        // That an ID is only a seat number does not show that two rows are different students.
+        apart: with(Some(false))
+            .filter(|it| it.question != DoubtKind::SeatAsId)
+            .map(|it| it.students)
+            .collect(),
     };
-    let mut open = Vec::new();
-    for (_, pair) in with(Some(true)) {
-        if merges.would_bridge_ids(pair) || merges.are_kept_apart(pair) {
-            // This answer contradicts another one.
-            open.extend(pair);
-        } else {
+    for Pair { students: pair, .. } in with(Some(true)) {
+        if !merges.would_bridge_ids(pair) && !merges.are_kept_apart(pair) {
             merges.merge(pair);
         }
     }
+    // An answer that has not merged its rows contradicts another one.
+    let contradicted = with(Some(true)).map(|it| it.students).filter(|pair| !merges.are_merged(*pair));
+    let mut open: Vec<usize> = contradicted.flatten().collect();
     let mut unsettled: Vec<Pair> = with(None).collect();
     // Drop the unanswered doubts that other answers already decide.
-    unsettled.retain(|&(kind, pair)| {
+    unsettled.retain(|&Pair { kind, students: pair, .. }| {
         let has_lost_its_id = kind == DoubtKind::SameId && merges.have_different_ids(pair);
         !(merges.are_merged(pair)
             || merges.are_kept_apart(pair)
             || merges.would_bridge_ids(pair)
             || has_lost_its_id)
     });
-    for (kind, pair) in unsettled {
+    for Pair { kind, students: pair, .. } in unsettled {
         let is_one = matches!(kind, DoubtKind::SameId | DoubtKind::SameEmail);
         if is_one && !merges.have_different_ids(pair) && !merges.are_kept_apart(pair) {
             merges.merge(pair);
@@ -211,7 +252,8 @@ fn describe(
     // Build the key from a student's first submission, which does not change when later rows add fields to the student.
     let mut keys = vec![String::new(); students.len()];
     for (submission, owner) in submissions.iter().zip(owners).rev() {
-        let (Some(owner), Some(Identity { id, name, email, place })) = (*owner, &submission.identity) else {
+        let (Some(owner), Some(Identity { id, name, email, place, .. })) = (*owner, &submission.identity)
+        else {
             continue;
         };
         keys[owner] = [id, name, email, place].map(|field| key(field)).join("\t");
@@ -219,63 +261,12 @@ fn describe(
             lines[owner] = submission.line;
         }
     }
-    let doubt = |(kind, pair): &Pair| {
+    let doubt = |Pair { kind, students: pair, .. }: &Pair| {
         let mut keys = pair.map(|student| &*keys[student]);
         keys.sort_unstable();
         let rows =
             pair.iter().map(|student| (students[*student].identity.label(), lines[*student])).collect();
-        Doubt { kind: *kind, rows, key: keys.join("\n") }
+        Doubt::new(*kind, rows, keys.join("\n"))
     };
     pairs.iter().map(doubt).collect()
-}
-
-fn is_identified(student: &Student) -> bool {
-    !student.identity.email.is_empty() || (student.has_row && !student.identity.id.is_empty())
-}
-
-/// Each doubtful pair of students, once. `compared` has pairs of submission indexes that need no further doubt.
-fn pairs(
-    disagreements: &[[usize; 2]],
-    compared: &[[usize; 2]],
-    students: &[Student],
-    owners: &[Option<usize>],
-) -> Vec<Pair> {
-    let owners_of = |[one, other]: &[usize; 2]| Some([owners[*one]?, owners[*other]?]);
-    let mut disagreements: Vec<_> = disagreements.iter().filter_map(owners_of).collect();
-    let mut seen = BTreeSet::new();
-    disagreements.retain(|pair| is_new(&mut seen, *pair));
-    let mut pairs: Vec<Pair> =
-        id_formats::pairs(&disagreements, students).into_iter().map(|it| (DoubtKind::IdFormat, it)).collect();
-    pairs.extend(disagreements.into_iter().map(|it| (DoubtKind::OtherRow, it)));
-    let mut alike: BTreeMap<(DoubtKind, String), Vec<usize>> = BTreeMap::new();
-    for (student, Student { identity: Identity { id, name, email, .. }, .. }) in students.iter().enumerate() {
-        let fields = [
-            (DoubtKind::SameId, id_key(id)),
-            (DoubtKind::SameEmail, key(email)),
-            (DoubtKind::SameName, key(name)),
-        ];
-        for (kind, value) in fields.into_iter().filter(|(_, value)| !value.is_empty()) {
-            let earlier = alike.entry((kind, value)).or_default();
-            let is_doubtful = |other: &&usize| {
-                kind != DoubtKind::SameName
-                    || !is_identified(&students[**other])
-                    || !is_identified(&students[student])
-            };
-            pairs.extend(earlier.iter().filter(is_doubtful).map(|other| (kind, [*other, student])));
-            if earlier.len() < MAX_PAIRED {
-                earlier.push(student);
-            }
-        }
-    }
-    seen.clear();
-    for pair in compared.iter().filter_map(owners_of) {
-        is_new(&mut seen, pair);
-    }
-    pairs.retain(|(_, pair)| is_new(&mut seen, *pair));
-    pairs
-}
-
-/// Adds a pair to `seen`, in either order. Returns whether it is a new pair of two different students.
-fn is_new(seen: &mut BTreeSet<[usize; 2]>, [one, other]: [usize; 2]) -> bool {
-    one != other && seen.insert([one.min(other), one.max(other)])
 }

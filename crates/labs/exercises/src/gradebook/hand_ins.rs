@@ -2,6 +2,7 @@
 
 use super::damaged::Line;
 use super::names::{differ_clearly, id_key, key};
+use super::seat::may_be_seat_number;
 use super::students::Identity;
 use super::{Submission, excerpt, gather};
 use crate::finder::Found;
@@ -62,10 +63,22 @@ pub(super) fn extract(submissions: &mut Vec<Submission>, is_sheet: bool) -> Extr
         }
         let (first, (codes, missing_lines)) = (submissions.len(), hand_in.contents());
         disagreements.extend(rows.iter().map(|row| [*row, first]));
+        let mut without_row = Identity::default();
+        for row in &rows {
+            let Some(row) = &mut submissions[*row].identity else { continue };
+            // Of several hand-ins in a row, one with the row's name is the likeliest to be its own.
+            if row.hand_in_id.is_empty() || (!part.id.is_empty() && agrees(part, row)) {
+                row.hand_in_id.clone_from(&part.id);
+            }
+            // Only its row shows in which room such an ID is.
+            if without_row.seat.is_none() && may_be_seat_number(&part.id) {
+                without_row.seat.clone_from(&row.seat);
+            }
+        }
         for row in own_rows {
             let identity = row.and_then(|row| submissions[row].identity.clone());
-            let submission =
-                submission(&hand_in, identity.unwrap_or_default(), codes.clone(), missing_lines > 0);
+            let identity = identity.unwrap_or_else(|| without_row.clone());
+            let submission = submission(&hand_in, identity, codes.clone(), missing_lines > 0);
             // Copy the ID to the row, which would otherwise count as a separate student.
             if let Some(row) = row.and_then(|row| submissions[row].identity.as_mut())
                 && let Some(own) = &submission.identity
@@ -109,6 +122,9 @@ fn submission(
         if field.is_empty() {
             field.clone_from(value);
         }
+    }
+    if !id.is_empty() {
+        identity.hand_in_id.clone_from(id);
     }
     // A room alone does not distinguish two students with the same name.
     if identity.id.is_empty() {

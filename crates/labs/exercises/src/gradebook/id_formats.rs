@@ -1,6 +1,6 @@
 //! Finds the students who have two rows because a spreadsheet writes IDs in its own way.
 
-use super::names::{differ_clearly, id_key};
+use super::names::{are_reordered, differ_clearly, id_key};
 use super::students::Student;
 use std::collections::BTreeMap;
 
@@ -18,20 +18,22 @@ fn is_participant_number(id: &str) -> bool {
 }
 
 /// The pairs of students. Each of `disagreements` is the student of a row, and that of a hand-in in the row.
-pub(super) fn pairs(disagreements: &[[usize; 2]], students: &[Student]) -> Vec<[usize; 2]> {
+/// `partners` has the number of those that each student is in.
+pub(super) fn pairs(
+    disagreements: &[[usize; 2]],
+    partners: &[usize],
+    students: &[Student],
+) -> Vec<[usize; 2]> {
     let ids: Vec<String> = students.iter().map(plain).collect();
     let is_reformatted = |[one, other]: [usize; 2]| {
         !ids[one].is_empty()
             && ids[one] == ids[other]
             && id_key(&students[one].identity.id) != id_key(&students[other].identity.id)
     };
-    let have_one_name = |[one, other]: [usize; 2]| {
-        !differ_clearly(&students[one].identity.name, &students[other].identity.name)
+    let have_one_name = |pair: [usize; 2]| {
+        let [one, other] = pair.map(|student| &students[student].identity.name);
+        !differ_clearly(one, other) || are_reordered(one, other)
     };
-    let mut partners = vec![0_usize; students.len()];
-    for student in disagreements.as_flattened() {
-        partners[*student] += 1;
-    }
     // A hand-in that is in two rows, or has another name than its row, may be a copy.
     let is_participant = |pair @ [row, hand_in]: [usize; 2]| {
         is_participant_number(students[row].identity.student_id())

@@ -20,11 +20,16 @@ mod names;
 mod headers;
 pub(crate) mod chat;
 mod columns;
+mod seat;
 mod sheet;
 mod quotations;
 mod students;
 mod namesakes;
+mod shared_seats;
 mod id_formats;
+mod seating;
+mod name_order;
+mod pairs;
 mod doubts;
 mod damaged;
 mod hand_ins;
@@ -37,16 +42,10 @@ pub use hand_ins::BrokenHandIn;
 pub use table::{Catalog, Column, ColumnGroup, Mark, Problem, SharedCode, StudentRow, Table, Unattributed};
 
 use crate::finder::{self, Found, Kind};
-use crate::{Row, Verdict};
+use crate::{MAX_BYTES, MAX_LINES, Row, Verdict};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use students::{Identity, Student};
-
-/// The largest input, in bytes.
-pub const MAX_BYTES: usize = 10_000_000;
-
-/// The maximum number of lines in an input.
-pub const MAX_LINES: usize = 200_000;
 
 /// The maximum number of students in an input.
 pub const MAX_STUDENTS: usize = 5_000;
@@ -261,13 +260,13 @@ impl Gradebook {
 }
 
 /// Like `collect`, which for each type of B-tree would add a sorting routine to the wasm.
-fn gather<T, C: Default + Extend<T>>(items: impl Iterator<Item = T>) -> C {
+pub(crate) fn gather<T, C: Default + Extend<T>>(items: impl Iterator<Item = T>) -> C {
     let mut collection = C::default();
     collection.extend(items);
     collection
 }
 
-fn excerpt(text: &str) -> String {
+pub(crate) fn excerpt(text: &str) -> String {
     let text = text.trim();
     text.char_indices()
         .nth(MAX_EXCERPT)

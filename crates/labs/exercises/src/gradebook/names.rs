@@ -75,11 +75,36 @@ fn bare_words(name: &str) -> Vec<String> {
     let mut words: Vec<String> =
         words.take(2 * MAX_WORDS).map(|word| key(word).replace(['.', ',', '-'], "")).collect();
     if let Some(first) = words.first_mut() {
-        // A Thai title is often written without a space.
-        let titles = TITLES.split(' ').filter(|title| title.contains(is_thai) && first.starts_with(title));
-        first.drain(..titles.map(str::len).max().unwrap_or(0));
+        remove_thai_title(first);
     }
     words
+}
+
+/// A Thai title is often written without a space.
+fn remove_thai_title(word: &mut String) {
+    let titles = TITLES.split(' ').filter(|title| title.contains(is_thai) && word.starts_with(title));
+    word.drain(..titles.map(str::len).max().unwrap_or(0));
+}
+
+/// A name's bare words, which are the same whether the surname or the given name comes first.
+pub(super) fn sorted_words(name: &str) -> Vec<String> {
+    let mut words = bare_words(&name.replace(',', " "));
+    words.iter_mut().skip(1).for_each(remove_thai_title);
+    words.retain(|word| !word.is_empty());
+    words.sort();
+    words
+}
+
+/// Whether one of two names has every word of the other, which is not empty.
+pub(super) fn one_has_all_words(one: &[String], other: &[String]) -> bool {
+    let is_within =
+        |part: &[String], whole: &[String]| !part.is_empty() && part.iter().all(|word| whole.contains(word));
+    is_within(one, other) || is_within(other, one)
+}
+
+/// Whether two names match only in another order of their words, as Jaidee Malee and Malee Jaidee do.
+pub(super) fn are_reordered(one: &str, other: &str) -> bool {
+    differ_clearly(one, other) && one_has_all_words(&sorted_words(one), &sorted_words(other))
 }
 
 /// Whether neither name appears as whole words in the other. Anan may be Anan Lee, but is not Ananda.

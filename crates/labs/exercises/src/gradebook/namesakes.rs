@@ -38,6 +38,7 @@ pub(super) fn separate(
             separator.sender(group, &taken);
             continue;
         }
+        separator.shared_seats(&group);
         // A hand-in represents its row.
         group.retain(|it| separator.submissions[*it].is_hand_in || !separator.submissions[*it].has_hand_in);
         separator.rows(group.clone());
@@ -48,15 +49,15 @@ pub(super) fn separate(
     separator.result
 }
 
-struct Separator<'a> {
-    submissions: &'a mut [Submission],
+pub(super) struct Separator<'a> {
+    pub(super) submissions: &'a mut [Submission],
     answers: &'a Answers<'a>,
-    result: Namesakes,
+    pub(super) result: Namesakes,
 }
 
 impl Separator<'_> {
     /// Records a doubt about `members`, and returns the teacher's answer.
-    fn ask(&mut self, doubt: Doubt, members: &[usize]) -> Option<bool> {
+    pub(super) fn ask(&mut self, doubt: Doubt, members: &[usize]) -> Option<bool> {
         let answer = self.answers.get(&*doubt.key).copied();
         if answer.is_none() {
             self.result.open.extend(members);
@@ -65,7 +66,7 @@ impl Separator<'_> {
         answer
     }
 
-    fn identity(&mut self, member: usize) -> &mut Identity {
+    pub(super) fn identity(&mut self, member: usize) -> &mut Identity {
         self.submissions[member].identity.get_or_insert_default()
     }
 
@@ -94,7 +95,7 @@ impl Separator<'_> {
             members.iter().map(|it| (self.identity(*it).label(), self.submissions[*it].line)).collect();
         let Identity { name, place, .. } = self.identity(first);
         let key = format!("rows\t{}\t{place}\t{}", key(name), members.len());
-        if self.ask(Doubt { kind: DoubtKind::RepeatedName, rows, key }, &members) == Some(false) {
+        if self.ask(Doubt::new(DoubtKind::RepeatedName, rows, key), &members) == Some(false) {
             for (number, member) in unidentified.into_iter().enumerate() {
                 self.identity(member).distinguish(number);
             }
@@ -150,14 +151,11 @@ impl Separator<'_> {
         let is_name = |word: &str| !word.is_empty() && !names::is_message_word(word);
         let is_apart =
             is_emoji && names::is_symbols(&shared.concat()) && parts.iter().any(|(word, _)| is_name(word));
-        let doubt = Doubt {
-            kind: if is_apart { DoubtKind::SameEmoji } else { DoubtKind::SimilarSender },
-            rows: spellings
-                .iter()
-                .map(|(it, lines)| (excerpt(it), self.submissions[lines[0]].line))
-                .collect(),
-            key: spellings.iter().fold("lines".to_owned(), |key, (it, _)| key + "\t" + it),
-        };
+        let doubt = Doubt::new(
+            if is_apart { DoubtKind::SameEmoji } else { DoubtKind::SimilarSender },
+            spellings.iter().map(|(it, lines)| (excerpt(it), self.submissions[lines[0]].line)).collect(),
+            spellings.iter().fold("lines".to_owned(), |key, (it, _)| key + "\t" + it),
+        );
         if self.ask(doubt, members).unwrap_or(!is_apart) {
             return;
         }
@@ -187,7 +185,7 @@ impl Separator<'_> {
 }
 
 /// Groups `members` by a text, in order of first appearance.
-fn partition(members: &[usize], text_of: impl Fn(usize) -> String) -> Vec<(String, Vec<usize>)> {
+pub(super) fn partition(members: &[usize], text_of: impl Fn(usize) -> String) -> Vec<(String, Vec<usize>)> {
     let mut parts: Vec<(String, Vec<usize>)> = Vec::new();
     let mut places: BTreeMap<String, usize> = BTreeMap::new();
     for member in members.iter().copied() {

@@ -1,6 +1,7 @@
 //! Reads a spreadsheet, pasted or saved as CSV, into submissions.
 
 use super::columns::{self, Role};
+use super::seat::Seat;
 use super::students::Identity;
 use super::{Format, Options, SheetColumn, Submission, excerpt, names};
 use crate::finder;
@@ -198,7 +199,11 @@ fn identity(row: &Record, roles: &[Role], is_marked: bool) -> Option<Identity> {
         id.clone_from(&place);
     }
     let email = text(Role::Email);
-    [&id, &name, &email].iter().any(|it| !it.is_empty()).then_some(Identity { id, name, email, place })
+    if [&id, &name, &email].iter().all(|it| it.is_empty()) {
+        return None;
+    }
+    let seat = roles.contains(&Role::Seat).then(|| Seat::new(&room, seat, place.clone(), row.line));
+    Some(Identity { id, name, email, place, seat, hand_in_id: String::new() })
 }
 
 /// Adds a row's submission. An unclosed quote makes the following rows part of one cell: their codes have no owner.

@@ -4,6 +4,7 @@
 
 use super::Submission;
 use super::names::{self, id_key, key};
+use super::seat::Seat;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of students with the same ID or email address that a name is compared with.
@@ -17,6 +18,10 @@ pub(super) struct Identity {
     pub(super) email: String,
     /// Distinguishes students with the same name and no ID: a room and a seat, or a hand-in's batch ID.
     pub(super) place: String,
+    /// The row's room and seat, if the spreadsheet has a column of seats.
+    pub(super) seat: Option<Seat>,
+    /// The ID in the hand-in, or in the row's hand-in, which `id` lacks if it is a room and a seat. It never decides a group.
+    pub(super) hand_in_id: String,
 }
 
 impl Identity {
@@ -33,6 +38,11 @@ impl Identity {
         if self.id == self.place { "" } else { &self.id }
     }
 
+    /// The ID that the author gave, in their row or else in their hand-in.
+    pub(super) fn given_id(&self) -> &str {
+        if self.student_id().is_empty() { &self.hand_in_id } else { self.student_id() }
+    }
+
     /// Keeps this identity apart from those with the same name and another `number`.
     pub(super) fn distinguish(&mut self, number: usize) {
         self.place = format!("{} ({number})", self.place);
@@ -40,7 +50,7 @@ impl Identity {
 
     /// The lookup keys from the non-empty fields, most reliable first.
     fn keys(&self) -> impl Iterator<Item = Key> {
-        let Identity { id, name, email, place } = self;
+        let Identity { id, name, email, place, .. } = self;
         let keys = [
             (!id.is_empty()).then(|| Key::Id(id_key(id))),
             (!email.is_empty()).then(|| Key::Email(key(email))),
@@ -81,6 +91,11 @@ pub(super) struct Student {
 }
 
 impl Student {
+    /// Whether something more than a name or a hand-in's own ID says who this is.
+    pub(super) fn is_identified(&self) -> bool {
+        !self.identity.email.is_empty() || (self.has_row && !self.identity.id.is_empty())
+    }
+
     /// Fills in this student's empty fields from another identity, and records its name if that differs.
     pub(super) fn add(&mut self, Identity { id, name, email, .. }: &Identity) {
         let own = &mut self.identity;

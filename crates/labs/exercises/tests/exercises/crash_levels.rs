@@ -152,7 +152,8 @@ fn the_roster_verifies_codes_of_crash_exercises() {
     let find = |wanted: &str| all.iter().find(|(name, _)| name == wanted).map(|(_, level)| level);
     let (name, level) = &all[0];
     let code = Code { level: name.clone(), version: level.version, submission: level.solution.clone() };
-    let rows = roster(&format!("Malee {}\n{}", code.write(), code.write().replace("s2", "s3")), &find);
+    let rows =
+        roster(&format!("Malee {}\n{}", code.write(), code.write().replace("s2", "s3")), &find).unwrap();
     assert_eq!((rows[0].verdict, rows[0].used), (Verdict::Right, Some(level.par)));
     assert_eq!(rows[1].verdict, Verdict::Altered);
 }

@@ -43,7 +43,7 @@ fn code(name: &str, version: u32, steps: &str) -> String {
 }
 
 fn verdict(code: &str, name: &str, exercise: &impl Graded) -> Verdict {
-    roster(code, &|named| (named == name).then_some(exercise))[0].verdict
+    roster(code, &|named| (named == name).then_some(exercise)).unwrap()[0].verdict
 }
 
 #[test]

@@ -11,7 +11,7 @@ fn passed() -> Run {
 }
 
 fn verdict(code: &str) -> Verdict {
-    verify(code)[0].verdict
+    verify(code).unwrap()[0].verdict
 }
 
 #[test]
@@ -21,7 +21,7 @@ fn a_pass_gives_a_short_code_that_names_its_variant_and_verifies() {
         let code = drills::code(&run).unwrap();
         assert!(code.len() < 1_000, "{code}");
         assert_eq!(Code::read(&code).unwrap().submission.said, seed.to_string());
-        let row = verify(&format!("Malee, {code}")).remove(0);
+        let row = verify(&format!("Malee, {code}")).unwrap().remove(0);
         assert_eq!((row.name.as_str(), row.level.as_str()), ("Malee", drill.name()));
         assert_eq!((row.verdict, row.used), (Verdict::Right, Some(run.console().elapsed())), "{code}");
     }
@@ -33,7 +33,7 @@ fn a_version_2_code_counts_only_for_its_own_drill_and_version() {
         let variant = Variant::new(drill, seed);
         let mut run = Run::play(variant, Strategy::Reference);
         let text = drills::code(&run).unwrap();
-        let row = verify(&text).remove(0);
+        let row = verify(&text).unwrap().remove(0);
         assert_eq!((row.level.as_str(), row.verdict), (drill.name(), Verdict::Right), "{text}");
         let mut code = Code::read(&text).unwrap();
         assert_eq!(verdict(&Code { version: 1, ..code.clone() }.write()), Verdict::OtherVersion);

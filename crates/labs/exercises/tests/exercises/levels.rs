@@ -6,7 +6,8 @@ use crate::level_files::{
     assert_wrong_answers_are_explained, submission,
 };
 use exercises::{
-    Code, CodeFault, Control, Goal, Kind, Level, NoteForm, RubricName, Submission, Taken, Verdict, roster,
+    Code, CodeFault, Control, Goal, Kind, Level, MAX_BYTES, MAX_LINES, NoteForm, RubricName, Submission,
+    Taken, TooLarge, Verdict, roster,
 };
 use lifecycle::{
     Action, Approval, FINAL_GATES, Fixture, Lifecycle, Link, OperationId, REDRIVE_GATES, Remediation, Rules,
@@ -458,7 +459,7 @@ fn the_roster_reports_a_verdict_for_every_non_empty_line() {
         Code { version: 9, ..right.clone() }.write(),
         Code { level: "gone".into(), ..right }.write(),
     );
-    let rows = roster(&text, &find);
+    let rows = roster(&text, &find).unwrap();
     let reported: Vec<_> =
         rows.iter().map(|row| (row.line, row.name.as_str(), row.verdict, row.used)).collect();
     assert_eq!(
@@ -473,8 +474,18 @@ fn the_roster_reports_a_verdict_for_every_non_empty_line() {
             (8, "<b>x</b>", Verdict::Altered, None),
         ]
     );
-    let many = "x\n".repeat(exercises::MAX_ROWS + 10);
-    assert_eq!(roster(&many, &find).len(), exercises::MAX_ROWS);
+}
+
+#[test]
+fn the_roster_verifies_every_line_up_to_its_limit_and_refuses_a_larger_list() {
+    let levels = all();
+    let find = |name: &str| levels.iter().find(|(it, _)| it == name).map(|(_, level)| level);
+    let right = code("first-contact", find("first-contact").unwrap()).write();
+    let longest = format!("{}{}Malee {right}\n", "x\n".repeat(2_100), "\n".repeat(MAX_LINES - 2_101));
+    let rows = roster(&longest, &find).unwrap();
+    assert_eq!((rows.len(), &*rows[2_100].name, rows[2_100].verdict), (2_101, "Malee", Verdict::Right));
+    assert_eq!(roster(&(longest + "x"), &find), Err(TooLarge));
+    assert_eq!(roster(&"x".repeat(MAX_BYTES + 1), &find), Err(TooLarge));
 }
 
 #[test]

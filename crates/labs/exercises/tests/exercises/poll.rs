@@ -1,7 +1,7 @@
 //! The class poll: its links, its answer codes, and counting Thai and English chats.
 
-use crate::gradebook::nicknames::{CHATS, class, sender_of};
-use exercises::class::{MAX_LINES, Poll, PollPage, PollResult};
+use crate::gradebook::nicknames::{CHATS, Message, class, sender_of};
+use exercises::class::{ListedAnswer, ListingReason, MAX_LINES, Poll, PollPage, PollResult};
 use machine::LinkFault;
 use std::collections::BTreeSet;
 
@@ -27,6 +27,19 @@ fn count(poll: &Poll, chat: &str) -> PollResult {
 
 fn names(result: &PollResult) -> [Vec<&str>; 2] {
     [0, 1].map(|choice| result.tally.piles[choice].names.iter().map(String::as_str).collect())
+}
+
+/// The decisions that count all of these answers, or leave them all out.
+fn decide(answers: &[ListedAnswer], counts: bool) -> Vec<(String, bool)> {
+    answers.iter().map(|it| (it.key.clone(), counts)).collect()
+}
+
+fn lines(answers: &[ListedAnswer]) -> Vec<u32> {
+    answers.iter().map(|it| it.line).collect()
+}
+
+fn total(result: &PollResult) -> usize {
+    result.tally.piles.iter().map(|pile| pile.names.len()).sum()
 }
 
 #[test]
@@ -57,11 +70,14 @@ fn each_senders_first_answer_counts_in_every_chat_format() {
     {
         for poll in [poll("abcd"), open(&format!("count1.{QUESTION}"))] {
             let result = count(&poll, chat);
+            let repeats =
+                result.review.left_out.iter().filter(|it| it.reason != ListingReason::Quotation).count();
             if names(&result) != [[first], [second]]
-                || result.ignored != 1
+                || repeats != 1
+                || !result.review.possible_repeats.is_empty()
                 || !result.tally.strange.is_empty()
             {
-                wrong.push(format!("{chat}\n=> {:?}, {} ignored", names(&result), result.ignored));
+                wrong.push(format!("{chat}\n=> {:?}, {:?}", names(&result), result.review));
             }
         }
     }
@@ -76,46 +92,89 @@ fn an_emoji_alone_is_no_name_and_a_line_that_starts_like_another_can_be_counted(
         "10:32 🌸 Malee 🌸 {first}\n10:32 🌸 Ploy {second}\n10:33 Nong มาลี {first}\n10:33 Nong แซม {second}\n10:34 Nong แซม {first}"
     );
     let result = poll.result(&chat, &[]);
-    assert_eq!((names(&result), result.ignored), ([vec!["🌸 Malee 🌸", "Nong"], vec!["🌸 Ploy"]], 2));
-    let listed: Vec<_> = result.similar.iter().map(|it| (it.line, &*it.sender, &*it.earlier)).collect();
-    assert_eq!(listed, [(4, "Nong แซม", "Nong มาลี")]);
-    let counted = poll.result(&chat, &["Nong แซม".to_owned()]);
+    assert_eq!(names(&result), [vec!["🌸 Malee 🌸", "Nong"], vec!["🌸 Ploy"]]);
+    let left_out = result.review.left_out;
+    assert_eq!(lines(&left_out), [4, 5]);
+    assert_eq!(left_out[0].reason, ListingReason::SimilarName { earlier: "Nong มาลี".into() });
+    let counted = poll.result(&chat, &decide(&left_out[..1], true));
     assert_eq!(names(&counted), [["🌸 Malee 🌸", "Nong มาลี"], ["🌸 Ploy", "Nong แซม"]]);
-    assert_eq!((counted.ignored, counted.similar), (1, result.similar));
+    assert_eq!((counted.review.not_counted, lines(&counted.review.left_out)), (1, vec![4, 5]));
 }
 
 #[test]
 fn a_list_line_under_a_message_is_listed_if_it_may_start_with_a_name() {
     let result = count(&poll("abcd"), "10:32 Malee {A}\nNong แซม {B}\n10:33 Anan {A}");
-    assert_eq!(result.similar.iter().map(|it| &*it.sender).collect::<Vec<_>>(), ["Nong แซม"]);
+    assert_eq!(lines(&result.review.left_out), [2]);
 }
 
 #[test]
-fn the_first_answer_under_each_name_in_a_generated_class_is_counted_or_listed() {
+fn a_second_answer_from_a_sender_who_is_not_recognized_is_listed_and_can_be_left_out() {
+    let poll = poll("abcd");
+    let code = &codes(&poll)[0];
+    for (chat, listed, without_name) in [
+        ("10:32 มาลี ณ อยุธยา {A}\n10:33 มาลี ณ อยุธยา {A}", &[1, 2][..], 2),
+        ("10:32 Sam {A}\n10:33 Sam Lee {A}\n10:34 Sam Lee {A}", &[2, 3], 2),
+        ("10:32\t6501234\tMalee\t{A}\n10:33\t6501234\tMalee\t{A}", &[1, 2], 2),
+        ("Timestamp,Name,Answer\n12/23/2026 10:32:11,Malee,{A}\n12/23/2026 10:33:11,Malee,{A}", &[2, 3], 2),
+        ("10:32 มาลี ตอบ {A}\n10:33 มาลี เปลี่ยนใจ {A}", &[2], 0),
+    ] {
+        let chat = chat.replace("{A}", code);
+        let result = poll.result(&chat, &[]);
+        let repeats = &result.review.possible_repeats;
+        assert_eq!((&*lines(repeats), result.review.counted_without_name), (listed, without_name), "{chat}");
+        let decided = poll.result(&chat, &decide(&repeats[repeats.len() - 1..], false));
+        assert_eq!((total(&decided), decided.review.not_counted), (total(&result) - 1, 1), "{chat}");
+    }
+}
+
+#[test]
+fn every_answer_that_is_not_counted_is_listed_and_can_be_counted() {
+    let poll = poll("abcd");
+    let code = &codes(&poll)[0];
+    for chat in [
+        "Poll\n{A}\n{A}\n{A}\n{A}",
+        "Malee: {A} {A} {A} {A}",
+        "10:32\tMalee\t{A}\n10:33\tTom\t> {A}\n10:34\tMalee\t{A}\n10:34\tMalee\t{A}",
+    ] {
+        let chat = chat.replace("{A}", code);
+        let result = poll.result(&chat, &[]);
+        assert_eq!((total(&result), result.review.not_counted), (1, 3), "{chat}");
+        for count in 1..=3 {
+            let decisions = decide(&result.review.left_out[..count], true);
+            assert_eq!(total(&poll.result(&chat, &decisions)), 1 + count, "{chat}");
+            assert_eq!(total(&poll.result(&format!("\n{chat}\n{chat}"), &decisions)), 1 + count, "{chat}");
+        }
+    }
+}
+
+#[test]
+fn a_teacher_who_reviews_the_lists_of_a_generated_class_counts_each_name_once() {
     let poll = poll("abcd");
     let codes = codes(&poll);
-    let mut listed = 0;
+    let mut changed = 0;
     for (layout, seed) in CHATS.into_iter().flat_map(|layout| (0..20).map(move |seed| (layout, seed))) {
         let (chat, messages) = class(seed, "", layout, |_, _| codes[0].clone());
-        let similar = poll.result(&chat, &[]).similar;
-        listed += similar.len();
-        let counted: Vec<String> = similar.iter().map(|it| it.sender.clone()).collect();
-        let mut seen = BTreeSet::new();
-        for (index, _) in messages.iter().enumerate().filter(|(_, it)| seen.insert(&it.name)) {
-            // Only this message has the second answer. The chat stays whole, because a later line can show where a name ends.
-            let (chat, _) = class(seed, "", layout, |it, _| codes[usize::from(it == index)].clone());
-            assert_eq!(poll.result(&chat, &counted).tally.piles[1].names.len(), 1, "message {index}\n{chat}");
+        let review = poll.result(&chat, &[]).review;
+        let listed = [review.possible_repeats, review.left_out].concat();
+        let is_listed = |message: &&Message| listed.iter().any(|it| message.lines.contains(&it.line));
+        let mut answered: BTreeSet<&str> =
+            messages.iter().filter(|it| !is_listed(it)).map(|it| &*it.name).collect();
+        let mut decisions = Vec::new();
+        for answer in &listed {
+            let counts = answered.insert(sender_of(&messages, answer.line));
+            changed += usize::from(counts != answer.is_counted);
+            decisions.push((answer.key.clone(), counts));
         }
-        assert!(similar.iter().all(|it| it.sender.contains(sender_of(&messages, it.line))), "{chat}");
+        assert_eq!(total(&poll.result(&chat, &decisions)), answered.len(), "{chat}");
     }
-    assert!(listed > 50, "{listed}");
+    assert!(changed > 50, "{changed}");
 }
 
 #[test]
 fn each_line_without_a_sender_counts_once() {
     let result = count(&poll("abcd"), "{A}\n{A}\nตอบ{B}ค่ะ\n{B} {A}");
     assert_eq!(names(&result), [["", ""], ["", ""]]);
-    assert_eq!(result.ignored, 1);
+    assert_eq!((result.review.counted_without_name, result.review.not_counted), (4, 1));
 }
 
 #[test]
@@ -123,7 +182,7 @@ fn a_mistyped_code_is_reported_and_is_not_the_first_answer() {
     let poll = poll("abcd");
     let result = count(&poll, &format!("Malee: {{A}}x dlqa2.\nMalee: {}", codes(&poll)[1].to_uppercase()));
     assert_eq!(names(&result), [vec![], vec!["Malee"]]);
-    assert_eq!((result.tally.strange, result.ignored), (vec![1], 0));
+    assert_eq!((result.tally.strange, result.review.not_counted), (vec![1], 0));
 }
 
 #[test]

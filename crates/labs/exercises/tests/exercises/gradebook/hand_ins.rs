@@ -131,7 +131,7 @@ fn a_missing_or_damaged_line_is_reported_and_a_preview_is_not() {
 
     let find = |name: &str| course.0.iter().find(|(it, _)| it == name).map(|(_, level)| level);
     let rows: Vec<_> =
-        roster(&text, &find).into_iter().map(|row| (row.line, row.name, row.verdict)).collect();
+        roster(&text, &find).unwrap().into_iter().map(|row| (row.line, row.name, row.verdict)).collect();
     let expected = [
         (1, "", Verdict::Altered),
         (4, "", Verdict::Altered),

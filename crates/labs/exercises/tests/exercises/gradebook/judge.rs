@@ -19,7 +19,7 @@ impl Course {
     pub(crate) fn replay(&self, bytes: &[u8], options: &Options) -> Gradebook {
         let mut book = Gradebook::read(bytes, options).unwrap();
         let find = |name: &str| self.0.iter().find(|(it, _)| it == name).map(|(_, level)| level);
-        for row in roster(&book.codes().join("\n"), &find) {
+        for row in roster(&book.codes().join("\n"), &find).unwrap() {
             book.record(&row.code, row.verdict, row.used);
         }
         book

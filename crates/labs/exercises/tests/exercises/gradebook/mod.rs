@@ -6,11 +6,14 @@ mod forms;
 mod generator;
 mod hand_ins;
 mod judge;
+mod name_order;
 pub(crate) mod nicknames;
+mod school;
+mod seats;
 mod similar_names;
 
-use exercises::gradebook::{Encoding, Gradebook, MAX_BYTES, Mark, Options, Refusal, Role, Table};
-use exercises::{Code, Submission, Verdict, roster};
+use exercises::gradebook::{Encoding, Gradebook, Mark, Options, Refusal, Role, Table};
+use exercises::{Code, MAX_BYTES, Submission, Verdict, roster};
 use generator::{MEDIA, class};
 use judge::{Course, assert_truth};
 
@@ -330,7 +333,7 @@ fn roster_finds_attached_codes_and_fails_a_line_with_a_damaged_further_code() {
     let find = |name: &str| course.0.iter().find(|(it, _)| it == name).map(|(_, level)| level);
     let text =
         with_codes(&format!("Malee <A>ค่ะ\nส่งงานครับ<A>.\nAnan,<A>,<B>\nKrit\t<A>\t<B>\t{}", &FIRST[..28]));
-    let rows: Vec<_> = roster(&text, &find).into_iter().map(|row| (row.name, row.verdict)).collect();
+    let rows: Vec<_> = roster(&text, &find).unwrap().into_iter().map(|row| (row.name, row.verdict)).collect();
     let expected = [
         ("Malee", Verdict::Right),
         ("", Verdict::Right),

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 /// One line for each of [`classes`]: for each message, the total of the row that had it at commit 1117e001, or 0.
 const EARLIER_TOTALS: &str = include_str!("../../../../../../tests/grades/nickname-totals.txt");
 
-fn exercise(message: usize) -> String {
+pub(super) fn exercise(message: usize) -> String {
     format!("m{message}")
 }
 
@@ -22,10 +22,11 @@ fn classes() -> impl Iterator<Item = (String, Vec<Message>)> {
     })
 }
 
-fn grade(text: &str, messages: &[Message], answers: &[(String, bool)]) -> Table {
+/// Grades a text of this many messages, each of which solves its own [`exercise`].
+pub(super) fn grade(text: &str, messages: usize, answers: &[(String, bool)]) -> Table {
     let options = Options { answers: answers.to_vec(), ..Options::default() };
     let mut book = Gradebook::read(text.as_bytes(), &options).unwrap();
-    let exercises: Vec<String> = (0..messages.len()).map(exercise).collect();
+    let exercises: Vec<String> = (0..messages).map(exercise).collect();
     for exercise in &exercises {
         book.record(&code(exercise, "c", ""), Verdict::Right, None);
     }
@@ -48,7 +49,7 @@ fn no_code_is_dropped_or_given_to_another_name_without_a_question() {
     for (text, messages) in classes() {
         let mut answers: Vec<(String, bool)> = Vec::new();
         loop {
-            let table = grade(&text, &messages, &answers);
+            let table = grade(&text, messages.len(), &answers);
             for (index, message) in messages.iter().enumerate() {
                 let is_listed = table.unattributed.iter().any(|it| message.lines.contains(&it.line));
                 assert_ne!(row_with(&table, index).is_some(), is_listed, "message {index}\n{text}");
@@ -81,7 +82,7 @@ fn no_code_is_dropped_or_given_to_another_name_without_a_question() {
 fn no_earlier_total_changes_without_a_question() {
     assert_eq!(EARLIER_TOTALS.lines().count(), classes().count());
     for ((text, messages), earlier) in classes().zip(EARLIER_TOTALS.lines()) {
-        let table = grade(&text, &messages, &[]);
+        let table = grade(&text, messages.len(), &[]);
         for (index, earlier) in earlier.split(' ').enumerate() {
             let (total, is_asked) = row_with(&table, index).map_or_default(|it| (it.total, it.is_in_doubt));
             assert!(total.to_string() == earlier || is_asked, "message {index}: {total}\n{text}");
@@ -100,7 +101,7 @@ fn after(text: &str, answers: &[bool]) -> (String, usize) {
     (summary(&table), table.students.iter().filter(|it| it.is_in_doubt).count())
 }
 
-fn assert_steps(text: &str, steps: &[(&[bool], &str, usize)]) {
+pub(super) fn assert_steps(text: &str, steps: &[(&[bool], &str, usize)]) {
     for (answers, expected, marked) in steps {
         assert_eq!(after(text, answers), ((*expected).to_owned(), *marked), "{answers:?}\n{text}");
     }
