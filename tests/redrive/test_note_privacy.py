@@ -50,3 +50,11 @@ def test_no_planted_secret_is_in_the_note(shell, rabbitmq, seed):
     assert [it for it in (secret, user, token, "order-1001") if it in note] == ["order-1001"], note
     exact = (folder_of(shell) / "round-1/incident-final.md").read_text()
     assert all(it in exact for it in ids), exact
+
+
+def test_a_name_from_a_report_is_in_the_terms_but_not_in_the_note(shell, sqs):
+    fail(sqs, [order("a"), order("b")])
+    (shell.folder / "bank.csv").write_text("id,status,customer\na,failed,Somchai Jaidee\nb,failed,Malee Srisuk\n")
+    assert Terminal(shell, sqs, "--join", "bank.csv").converse() == 0
+    note, terms = ((folder_of(shell) / name).read_text() for name in ("incident.md", "round-1/terms.json"))
+    assert [(name in note, name in terms) for name in ("Somchai", "Malee")] == [(False, True)] * 2, note

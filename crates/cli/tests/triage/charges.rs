@@ -38,12 +38,19 @@ impl Charges {
 
     /// Runs triage with every statement but the one about the side effect, and with the report if there is one.
     pub(super) fn run(&self, flags: &str) -> Run {
+        self.run_without_operation(&format!("--operation body.operation_id {flags}"))
+    }
+
+    pub(super) fn run_without_operation(&self, flags: &str) -> Run {
         let statements = ALL.replace("--effect-known", "");
         let join = if self.0.path().join("provider.csv").exists() { "--join provider.csv" } else { "" };
-        let line = format!(
-            "export.json --operation body.operation_id --terms terms.json {statements} {join} {flags}"
-        );
+        let line = format!("export.json --terms terms.json {statements} {join} {flags}");
         Run::new(self.0.path().to_str().unwrap(), &line, &[])
+    }
+
+    /// A file that a run has written.
+    pub(super) fn read(&self, name: &str) -> String {
+        std::fs::read_to_string(self.0.path().join(name)).unwrap()
     }
 }
 

@@ -12,6 +12,7 @@ mod holds;
 mod incident;
 mod kinds;
 mod ledger;
+mod note_columns;
 mod note_secrets;
 mod operation_ids;
 #[cfg(unix)]

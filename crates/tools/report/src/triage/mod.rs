@@ -1,9 +1,9 @@
 //! Reports of dead-letter triage. Every format includes the warnings and the unreadable records.
 
 mod command;
+mod concealed;
 mod csv;
 mod differences;
-mod error_text;
 mod held;
 mod holds;
 mod incident;
@@ -175,7 +175,7 @@ fn decision(stopped: Option<Gate>) -> String {
 struct Report<'a> {
     analysis: &'a Analysis<'a>,
     options: &'a Options,
-    /// Set for a note, which shows only the class of an error.
+    /// Set for a note, which shows only the class of an error, and only the status in an evidence file.
     error_texts: Option<ErrorTexts>,
 }
 

@@ -69,12 +69,12 @@ impl Report<'_> {
                 _ if it.is_conflict => parts.push(self.format("summary.conflict", &[("path", &path)])),
                 (_, Some(file)) => parts.push(self.format("summary.no_row", &[("file", &quote(file))])),
                 (Some(value), None) if self.concealed(&it.path, value).is_some() => {
-                    // The number tells apart groups whose errors have one class.
+                    // The number tells apart groups whose values look the same.
                     let number = self.analysis.rows()[group.sample].place().number;
-                    let class = quote(&self.field(&it.path, value));
+                    let shown = quote(&self.field(&it.path, value));
                     parts.push(self.format(
-                        "summary.error_of",
-                        &[("path", &path), ("class", &class), ("number", &number)],
+                        "summary.concealed",
+                        &[("path", &path), ("value", &shown), ("number", &number)],
                     ));
                 }
                 (Some(value), None) => {

@@ -57,6 +57,8 @@ pub(crate) struct Settings {
     pub(crate) joins: Vec<Join>,
     /// The outcome column of each evidence file.
     pub(crate) outcomes: Vec<Path>,
+    /// Those of them that look like a status.
+    pub(crate) status_columns: Vec<Target>,
     pub(crate) by: Vec<Path>,
     pub(crate) masks_errors: bool,
     pub(crate) rules: RuleSet,
@@ -102,9 +104,12 @@ impl Options {
         let by = terms.items("by").map(|path| resolve(path, "by"));
         let operation_path =
             policy.operation.as_deref().map(|path| resolve(path, "operation")).transpose()?;
+        let rules = RuleSet::new(self, &joins, policy.now)?;
+        let outcomes = outcome::paths(self, &joins)?;
         Ok(Settings {
-            rules: RuleSet::new(self, &joins, policy.now)?,
-            outcomes: outcome::paths(self, &joins)?,
+            rules,
+            status_columns: outcome::status_columns(&outcomes, &joins),
+            outcomes,
             by: by.collect::<Result<_, _>>()?,
             masks_errors: self.masks_errors,
             terms: terms.clone(),

@@ -4,8 +4,8 @@
 //! What this module reads from a status is a proposal or a warning. It never changes a gate's result.
 
 use crate::error::{Error, ErrorKind};
-use crate::evidence::path::{Path, words_of};
-use crate::{Join, Options};
+use crate::evidence::path::{Path, Target, words_of};
+use crate::{Analysis, Join, Options};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -58,6 +58,28 @@ pub(crate) fn paths(options: &Options, joins: &[Join]) -> Result<Vec<Path>, Erro
     let or_proposal =
         |(join, named): (usize, Option<Path>)| named.unwrap_or_else(|| proposal(join, &joins[join]));
     Ok(named.into_iter().enumerate().map(or_proposal).collect())
+}
+
+/// The `outcomes` that are columns with some sign of a status. In a report of `id,customer`, the outcome is only a guess.
+pub(crate) fn status_columns(outcomes: &[Path], joins: &[Join]) -> Vec<Target> {
+    let is_status = |path: &&Path| match path.target {
+        Target::Column { join, column } => Likelihood::of(&joins[join], column, &path.text).signs > 0,
+        _ => false,
+    };
+    outcomes.iter().filter(is_status).map(|path| path.target).collect()
+}
+
+impl Analysis<'_> {
+    /// Whether the values at `path` are an evidence file's, and not its status. They can be anything, such as customers' names.
+    pub fn is_private_evidence(&self, path: &str) -> bool {
+        let Ok(Path { target, .. }) = Path::resolve(path, &self.settings.joins) else { return true };
+        match target {
+            Target::Column { .. } => !self.settings.status_columns.contains(&target),
+            // A rule keeps the values of a file that is no longer joined.
+            Target::Record => self.results.unknown_paths.iter().any(|it| it == path),
+            _ => false,
+        }
+    }
 }
 
 /// They include the ID column, because which one that is may not be settled yet.

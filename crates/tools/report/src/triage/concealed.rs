@@ -1,13 +1,20 @@
-//! Keeps the text of errors out of a note, which is meant for a ticket. Only the class stays.
+//! Keeps the text of errors and the values of evidence files out of a note, which is meant for a ticket.
 
 use super::Report;
 use serde_json::Value;
 
 impl Report<'_> {
-    /// What a note shows in place of an error's text: its class, if it has one, and an ellipsis. `None` for any other value.
+    /// What a note shows in place of a value that it leaves out: an ellipsis, after the class of an error that has one.
+    /// `None` for any other value.
     pub(super) fn concealed(&self, path: &str, value: &str) -> Option<String> {
-        let texts = self.error_texts.as_ref().filter(|it| it.is_text(path, value))?;
-        Some(format!("{}…", texts.class(value).unwrap_or_default()))
+        let texts = self.error_texts.as_ref()?;
+        if self.analysis.is_private_evidence(path) {
+            return Some("…".to_owned());
+        }
+        if texts.is_text(path, value) {
+            return Some(format!("{}…", texts.class(value).unwrap_or_default()));
+        }
+        None
     }
 
     /// A field's value as people read it in this report.
