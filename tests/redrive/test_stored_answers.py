@@ -237,7 +237,7 @@ def test_a_stored_folder_resumes_with_its_answers_and_sends_each_message_once(sh
     assert (consume_ids(sqs, *sources), consume_ids(sqs, sqs.dlq)) == (sample.sent, sample.held), output
 
     after = saved_answers(shell)
-    assert (before["version"], after["version"]) == (sample.version, 8)
+    assert (before["version"], after["version"]) == (sample.version, 9)
     assert before["current"]["answers"].items() <= after["current"]["answers"].items()
     terms = json.loads((folder_of(shell) / f"round-{sample.round}/terms.json").read_bytes())
     assert sample.terms.items() <= terms.items()

@@ -61,6 +61,14 @@ fn version_5_terms_name_the_outcome_column() {
 }
 
 #[test]
+fn version_6_terms_say_that_an_expired_message_is_still_wanted() {
+    let (_, report) =
+        run("triage triage/exports/rabbitmq-4-expired.json --terms stored/terms/6/wanted-after-expiry.json");
+    let age = &report["letters"][0]["decision"]["gates"][4];
+    assert_eq!((&age["holds"], &age["why"]), (&json!(true), &json!("wanted_after_expiry")));
+}
+
+#[test]
 fn the_term_letter_selects_a_message() {
     let line = "triage cli/two-queues.json --now 2026-03-14T12:00:00Z";
     let with_term = run(&format!("{line} --terms stored/terms/1/letter.json"));

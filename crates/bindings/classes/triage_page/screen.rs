@@ -9,7 +9,9 @@ use report::Options;
 use report::triage::{cause_label, shared_reason};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
-use triage::{Analysis, Cause, HOLD_COPIES, OUTCOME_COLUMN, Overview, Row, Selector, ToolCall};
+use triage::{
+    Analysis, Cause, HOLD_COPIES, OUTCOME_COLUMN, Overview, Row, Selector, ToolCall, WANTED_AFTER_EXPIRY,
+};
 
 const MESSAGES_PER_PAGE: usize = 10;
 
@@ -17,7 +19,7 @@ const MESSAGES_PER_PAGE: usize = 10;
 const MAX_LISTED: usize = 200;
 
 /// The terms (named triage settings and stated facts) that the page shows.
-const TERMS: [&str; 30] = [
+const TERMS: [&str; 31] = [
     "operation",
     "ttl",
     "supports",
@@ -48,6 +50,7 @@ const TERMS: [&str; 30] = [
     "join",
     OUTCOME_COLUMN,
     HOLD_COPIES,
+    WANTED_AFTER_EXPIRY,
 ];
 
 /// The expanded group, and which of its messages are shown.

@@ -7,7 +7,7 @@ use crate::host::Stream;
 use report::triage::plan;
 use report::{Catalog, Format};
 use std::collections::BTreeSet;
-use triage::{Analysis, Input, Join, Ledger, Options, Terms};
+use triage::{Analysis, Input, Join, Ledger, Options, Terms, WANTED_AFTER_EXPIRY};
 
 /// The limit for all exports of one run. An analysis needs a few times as much memory, and wasm has 4 GiB.
 const MAX_EXPORT_BYTES: usize = 1 << 30;
@@ -42,6 +42,7 @@ fn flags() -> Vec<clap::Arg> {
         flag::yes_no("effect-known").help_heading("statements"),
         flag::value("redrives", "NUMBER").help_heading("statements"),
         flag::value("created", "TIMESTAMP|PATH").help_heading("statements"),
+        flag::yes_no(WANTED_AFTER_EXPIRY).help_heading("statements"),
         flag::yes_no("unedited").help_heading("statements"),
         flag::value("original", "HASH").help_heading("statements"),
         flag::value("encoding", "text|base64").help_heading("statements"),

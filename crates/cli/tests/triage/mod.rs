@@ -8,6 +8,7 @@ mod charges;
 mod copies;
 mod default_copies;
 mod differences;
+mod expirations;
 mod holds;
 mod incident;
 mod kinds;

@@ -210,6 +210,7 @@ export type Question =
   | 'unmatched'
   | 'creation'
   | 'time_to_live'
+  | 'expiration'
   | 'operation'
   | 'independence'
   | 'encoding'

@@ -62,6 +62,7 @@ export const words = {
     unedited: 'Unedited since dead-lettered?',
     encoding: 'Body encoding',
     created: 'Creation time or field',
+    'wanted-after-expiry': 'Still wanted after expiry?',
     original: 'Original SHA-256',
     'independent-queues': 'Queues are independent?',
     'idempotent-consumer': 'Consumer is idempotent?',

@@ -59,6 +59,7 @@ export const words: BenchText = {
     unedited: 'body คงเดิมตั้งแต่เข้า DLQ หรือไม่',
     encoding: 'encoding ของ body',
     created: 'เวลาที่สร้าง หรือฟิลด์ที่เก็บเวลา',
+    'wanted-after-expiry': 'หมดอายุแล้วยังต้องการหรือไม่',
     original: 'SHA-256 ของต้นฉบับ',
     'independent-queues': 'แต่ละคิวเป็นอิสระต่อกันหรือไม่',
     'idempotent-consumer': 'consumer เป็น idempotent หรือไม่',

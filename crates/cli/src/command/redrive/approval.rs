@@ -28,14 +28,15 @@ impl Incident<'_> {
         destinations: &ByNumber,
     ) -> Result<Vec<Step>, Error> {
         self.stop_replay()?;
-        let ready = triage.analysis.rows().iter().filter(|row| is_ready(row)).count();
-        let mut holds = self.holds(triage.analysis.rows().iter().filter(|row| !is_ready(row)));
 
         // This plan stays in memory, so that no approved plan exists before the approval.
         triage.options.draft = false;
         self.set_approval(triage, Some(Answer::Yes))?;
         let (draft, summary) = self.plan_files(triage, destinations, &ByNumber::new())?;
         self.set_approval(triage, None)?;
+        // Counted only now, because a message can expire during the questions.
+        let ready = triage.analysis.rows().iter().filter(|row| is_ready(row)).count();
+        let mut holds = self.holds(triage.analysis.rows().iter().filter(|row| !is_ready(row)));
         let draft = draft.iter().find(|(name, _)| name == plan::PLAN_NAME).filter(|_| summary.scripted > 0);
         let (outcomes, forecast) = match draft {
             Some((_, bytes)) => self.dry_run(&String::from_utf8_lossy(bytes))?,

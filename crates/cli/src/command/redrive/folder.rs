@@ -15,7 +15,8 @@ const STATE_NAME: &str = "answers.json";
 /// Version 3 did not record which returns were reported. Version 4 had no answer about equal payloads,
 /// and version 5 had one only for all sets of identical payloads. Version 6 did not record whether an export was whole.
 /// Version 7 had no outcome columns, and no answer about an operation ID that is not a key.
-const STATE_VERSION: u32 = 8;
+/// Version 8 had no answer about an expiration, a changed routing key or another DLQ.
+const STATE_VERSION: u32 = 9;
 
 /// How many characters of the queue's name a folder's name has.
 const MAX_NAME: usize = 60;

@@ -11,7 +11,7 @@ use canonical::BodyHash;
 use lifecycle::Gate;
 use serde_json::json;
 use std::collections::BTreeSet;
-use triage::{Cause, Differences, Question, Reason, Row, Selector};
+use triage::{Cause, Differences, Question, Reason, Row, Selector, WANTED_AFTER_EXPIRY};
 
 /// A question for a group: the triage term that it sets, and a test for the messages that need it.
 struct GroupQuestion {
@@ -28,7 +28,7 @@ const STATEMENT: Option<[Option<&str>; 3]> = Some([Some("yes"), Some("no"), None
 /// Whether a body that the ledger has under another ID is a different operation. Yes states its own redrive count.
 pub(super) const SAME_BODY: &str = "same-body";
 
-const QUESTIONS: [GroupQuestion; 7] = [
+const QUESTIONS: [GroupQuestion; 8] = [
     GroupQuestion {
         term: "idempotent-consumer",
         applies: lacks_operation,
@@ -48,6 +48,12 @@ const QUESTIONS: [GroupQuestion; 7] = [
         wording: Wording::SendIfYes,
     },
     GroupQuestion { term: "created", applies: lacks_creation, values: None, wording: Wording::Plain },
+    GroupQuestion {
+        term: WANTED_AFTER_EXPIRY,
+        applies: has_expired,
+        values: STATEMENT,
+        wording: Wording::SendIfYes,
+    },
     GroupQuestion {
         term: "redrives",
         applies: |row| {
@@ -75,6 +81,22 @@ pub(super) fn lacks_operation(row: &Row) -> bool {
         row.reason(Gate::Identity),
         Some(Reason::IdNotChosen | Reason::IdNotThere | Reason::IdChangesOnRedrive)
     ) && row.reason(Gate::RedriveBudget) != Some(Reason::BudgetUsedUp)
+}
+
+fn has_expired(row: &Row) -> bool {
+    row.inquiry().open.contains(&Question::Expiration)
+}
+
+/// The shortest and the longest RabbitMQ expiration of the part's messages that have expired, in milliseconds.
+fn expired_ttls(triage: &Triage<'_>, part: &Part) -> String {
+    let expired = part.members.iter().filter(|at| has_expired(&triage.analysis.rows()[**at]));
+    let ttls: BTreeSet<u64> =
+        expired.filter_map(|at| triage.analysis.message(*at)?.message.expiration()?.milliseconds).collect();
+    match ttls.first().zip(ttls.last()) {
+        Some((shortest, longest)) if shortest < longest => format!("{shortest} – {longest}"),
+        Some((only, _)) => only.to_string(),
+        None => "?".to_owned(),
+    }
 }
 
 /// Whether the question is open, and no earlier one was left unanswered.
@@ -139,7 +161,9 @@ impl Incident<'_> {
             if term == "effect" && !triage.options.joins.is_empty() {
                 key = format!("{key}:{}", BodyHash::of(&json!(selector).to_string()));
             }
-            let question = self.text(&format!("terms.{term}.group_question"), &[("count", &rows.len())]);
+            let ttls = if term == WANTED_AFTER_EXPIRY { expired_ttls(triage, part) } else { String::new() };
+            let question = self
+                .text(&format!("terms.{term}.group_question"), &[("count", &rows.len()), ("ttls", &ttls)]);
             // A time or a count would make the group's other messages look older, or redriven.
             let is_own = term == SAME_BODY || values.is_none() && rows.len() < part.members.len();
             let own = is_own.then(|| narrowed(selector, &rows)).flatten();

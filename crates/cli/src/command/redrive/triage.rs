@@ -122,7 +122,7 @@ fn hold_reason(row: &Row) -> Option<Reason> {
         Question::Dead => row.reason(Gate::Quarantined),
         // The schema shares its gate with the fix.
         Question::Schema => Some(Reason::SupportUnknown),
-        Question::Creation | Question::TimeToLive => row.reason(Gate::Age),
+        Question::Creation | Question::TimeToLive | Question::Expiration => row.reason(Gate::Age),
         Question::Operation | Question::Independence => row.reason(Gate::Identity),
         Question::Encoding | Question::Original => row.reason(Gate::Body),
         Question::Redrives | Question::RedriveBudget => row.reason(Gate::RedriveBudget),

@@ -67,7 +67,9 @@ impl Cause {
             | Reason::TwoBodies
             | Reason::LedgerOtherBody => Cause::Conflict,
             Reason::SecondCopy | Reason::NotIndependent => Cause::Duplicate,
-            Reason::TooOld | Reason::ProducerExpired | Reason::OlderByItsBody => Cause::Expired,
+            Reason::TooOld | Reason::ProducerExpired | Reason::OlderByItsBody | Reason::ExpirationPassed => {
+                Cause::Expired
+            }
             Reason::SchemaNotSupported => Cause::UnsupportedSchema,
             Reason::NotFixed => Cause::NotFixed,
             Reason::EffectUnknown

@@ -17,6 +17,7 @@ pub struct Deletion {
 }
 
 /// When the message becomes too old to redrive: the earlier of the end of its TTL and the producer's expiry; `None` if unknown.
+/// A RabbitMQ expiration counts too, unless the message is stated to be wanted after it.
 ///
 /// The TTL starts at the earliest of `created`, the operation's `first_send` and a creation time in the body.
 pub(super) fn deadline(subject: &Subject<'_>, created: Option<i64>, first_send: Option<i64>) -> Option<i64> {
@@ -26,7 +27,9 @@ pub(super) fn deadline(subject: &Subject<'_>, created: Option<i64>, first_send: 
     let by_age = start.zip(policy.ttl_seconds).map(|(at, ttl)| at.saturating_add(i64::from(ttl) * MICROS));
     let expiry =
         message.expires_at.as_ref().filter(|it| it.trap != Some(Trap::NotObservedInTheDeadLetterQueue));
-    by_age.into_iter().chain(expiry.map(|it| it.micros_since_epoch)).min()
+    let is_wanted = scope.statement.wanted_after_expiry.as_ref().is_some_and(|it| it.value);
+    let expiration = if is_wanted { None } else { message.expiration().and_then(|it| it.ends_at) };
+    [by_age, expiry.map(|it| it.micros_since_epoch), expiration].into_iter().flatten().min()
 }
 
 /// When the broker deletes the message: the earlier of the time in the export and the end of the stated retention period.

@@ -29,6 +29,8 @@ pub enum Question {
     Creation,
     /// The message's time to live (TTL).
     TimeToLive,
+    /// Whether the message is still wanted, although its RabbitMQ expiration has passed.
+    Expiration,
     /// Which field has the operation ID.
     Operation,
     /// Whether the side effects of the operation's copies in different source queues are independent.
@@ -180,6 +182,7 @@ fn missing(
             (!is_support_known(message, policy, said)).then_some(Question::Schema),
         ],
         Gate::KnownEffect => [Some(Question::Effect), None],
+        Gate::Age if reason == Reason::ExpirationPassed => [Some(Question::Expiration), None],
         Gate::Age => [
             matches!(reason, Reason::CreationUnknown | Reason::CreationAhead | Reason::YoungSinceSentAgain)
                 .then_some(Question::Creation),

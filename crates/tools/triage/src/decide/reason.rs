@@ -94,5 +94,7 @@ string_enum! {
         YoungSinceDeadLettered = "young_since_dead_lettered",
         UnreadRow = "unread_row",
         SimilarRowId = "similar_row_id",
+        ExpirationPassed = "expiration_passed",
+        WantedAfterExpiry = "wanted_after_expiry",
     }
 }

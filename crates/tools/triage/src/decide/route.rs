@@ -127,17 +127,23 @@ impl Message {
         if let Some(origin) = self.exported_origin.as_ref().filter(|it| !it.is_unknown) {
             return origin.queue.as_deref();
         }
-        let is_from_broker = |path: &str| path.ends_with("QueueSourceArn") || path.contains("-death");
-        // If the broker recorded only expiries and a consumer republished the message, the broker's queue was a delay queue.
-        let was_delayed =
-            self.has_only_expired && self.put_aside.as_deref().is_some_and(|it| !is_from_broker(it));
         let clues = || self.source.iter().filter(|it| it.part == Part::Queue);
-        let recorded = clues().find(|it| is_from_broker(&it.path) && !was_delayed).map(|it| &*it.value);
+        let recorded =
+            clues().find(|it| is_from_broker(&it.path) && !self.was_delayed()).map(|it| &*it.value);
         let reported = clues().filter(|it| !is_from_broker(&it.path) && self.system != System::Celery);
         let mut queues = recorded.into_iter().chain(reported.filter_map(|it| reported_queue(it, broker)));
         let queue = queues.next()?;
         queues.all(|other| other == queue || sqs_queue_name(queue) == Some(other)).then_some(queue)
     }
+
+    /// If the broker recorded only expiries and a consumer republished the message, the broker's queue was a delay queue.
+    pub(crate) fn was_delayed(&self) -> bool {
+        self.has_only_expired && self.put_aside.as_deref().is_some_and(|it| !is_from_broker(it))
+    }
+}
+
+fn is_from_broker(path: &str) -> bool {
+    path.ends_with("QueueSourceArn") || path.contains("-death")
 }
 
 /// The queue in a framework's failure header, if the address names one unambiguously.

@@ -136,6 +136,8 @@ pub struct Statement {
     pub independent_queues: Option<Said<bool>>,
     /// Whether the consumer can safely process it twice.
     pub idempotent_consumer: Option<Said<bool>>,
+    /// Whether it is still wanted after its RabbitMQ expiration. This lifts neither the TTL nor a framework's own expiry.
+    pub wanted_after_expiry: Option<Said<bool>>,
 }
 
 /// Why a redrive would be dropped, refused or lost by the destination.
@@ -189,6 +191,7 @@ impl Statement {
             unedited: self.unedited.or(common.unedited),
             independent_queues: self.independent_queues.or(common.independent_queues),
             idempotent_consumer: self.idempotent_consumer.or(common.idempotent_consumer),
+            wanted_after_expiry: self.wanted_after_expiry.or(common.wanted_after_expiry),
         }
     }
 }

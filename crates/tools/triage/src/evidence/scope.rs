@@ -4,7 +4,7 @@ use crate::error::{Error, ErrorKind};
 use crate::evidence::join::fold_boolean;
 use crate::evidence::path::{Field, Fields, Path, Target};
 use crate::evidence::rule_index::RuleIndex;
-use crate::{Effect, Join, Options, Reason, Said, Statement};
+use crate::{Effect, Join, Options, Reason, Said, Statement, WANTED_AFTER_EXPIRY};
 use lifecycle::Gate;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -52,6 +52,7 @@ impl Scope {
             (Gate::Age, conflicts(&mut own.created, other.created.as_ref())),
             (Gate::Age, conflicts(&mut self.created_path, rule.created_path.as_ref())),
             (Gate::Age, own.created.is_some() && self.created_path.is_some()),
+            (Gate::Age, conflicts(&mut own.wanted_after_expiry, other.wanted_after_expiry.as_ref())),
             (Gate::Identity, conflicts(&mut own.independent_queues, other.independent_queues.as_ref())),
             (Gate::Identity, conflicts(&mut own.idempotent_consumer, other.idempotent_consumer.as_ref())),
             (Gate::Body, conflicts(&mut own.original_sha256, other.original_sha256.as_ref())),
@@ -66,7 +67,7 @@ impl Scope {
     }
 
     /// The boolean statements, each with its term name.
-    fn booleans(&mut self) -> [(&'static str, &mut Option<Said<bool>>); 8] {
+    fn booleans(&mut self) -> [(&'static str, &mut Option<Said<bool>>); 9] {
         let stated = &mut self.statement;
         [
             ("dead", &mut stated.dead),
@@ -77,6 +78,7 @@ impl Scope {
             ("unedited", &mut stated.unedited),
             ("independent-queues", &mut stated.independent_queues),
             ("idempotent-consumer", &mut stated.idempotent_consumer),
+            (WANTED_AFTER_EXPIRY, &mut stated.wanted_after_expiry),
         ]
     }
 

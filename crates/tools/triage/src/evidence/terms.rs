@@ -15,10 +15,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The newest file version. All versions up to it are parsed the same way.
-const VERSION: u32 = 5;
+const VERSION: u32 = 6;
 
 /// The terms that need a later version than 1. A file gets the lowest version that has its terms, so that earlier releases read it.
-const LATER_TERMS: [(&str, u32); 8] = [
+const LATER_TERMS: [(&str, u32); 9] = [
     ("independent-queues", 2),
     ("idempotent-consumer", 2),
     (EXPECT_UNMATCHED, 2),
@@ -27,6 +27,7 @@ const LATER_TERMS: [(&str, u32); 8] = [
     (HOLD_COPIES, 4),
     (NOT_COPIES, 4),
     (OUTCOME_COLUMN, 5),
+    (WANTED_AFTER_EXPIRY, 6),
 ];
 
 /// The term in which `dlq-lab redrive` records that identical payloads are to be sent once.
@@ -37,6 +38,9 @@ pub const HOLD_COPIES: &str = "hold-copies";
 
 /// The term that lists the exceptions to [`HOLD_COPIES`].
 pub const NOT_COPIES: &str = "not-copies";
+
+/// The statement that a message is still wanted after its RabbitMQ expiration.
+pub const WANTED_AFTER_EXPIRY: &str = "wanted-after-expiry";
 
 /// The term that names the evidence files and paths that are expected to match no message. It needs `who` and `source`.
 pub(crate) const EXPECT_UNMATCHED: &str = "expect-unmatched";
@@ -77,6 +81,7 @@ const STATEMENTS: &[&str] = &[
     "encoding",
     "independent-queues",
     "idempotent-consumer",
+    WANTED_AFTER_EXPIRY,
 ];
 
 /// Options that only the command line acts on.
@@ -345,6 +350,7 @@ impl Terms {
             unedited: author.states(boolean("unedited")?),
             independent_queues: author.states(boolean("independent-queues")?),
             idempotent_consumer: author.states(boolean("idempotent-consumer")?),
+            wanted_after_expiry: author.states(boolean(WANTED_AFTER_EXPIRY)?),
             ..Statement::default()
         };
         Ok(Scope {

@@ -10,6 +10,7 @@ use crate::decide::body_time::BodyTime;
 use crate::decide::resend::NoCommand;
 use crate::read::attempts::{Count, Meaning};
 use crate::read::body::{Body, BodyEncoding, Digest, Loss, standard_base64};
+use crate::read::expiration::Expiration;
 use crate::read::failure::Failure;
 use crate::read::format::{Nature, System, Variant};
 use crate::read::found::{Found, FoundIn};
@@ -125,6 +126,9 @@ pub struct Message {
     /// Whether expiry is the only reason for which RabbitMQ dead-lettered the message.
     #[serde(skip)]
     pub(crate) has_only_expired: bool,
+    /// The TTL in the `x-death` entry of its failure. Read it through [`Message::expiration`].
+    #[serde(skip)]
+    pub(crate) original_expiration: Option<Expiration>,
     /// The path and name of each producer's header whose path lacks its name, such as kcat's `headers[1]`.
     #[serde(skip)]
     pub(crate) header_names: Vec<(String, String)>,
@@ -244,6 +248,7 @@ impl Message {
             retry_of: None,
             exported_origin: None,
             has_only_expired: false,
+            original_expiration: None,
             header_names: Vec::new(),
             types: Vec::new(),
         }

@@ -4,6 +4,7 @@ pub(crate) mod attempts;
 pub(crate) mod body;
 pub(crate) mod call_outcome;
 pub(crate) mod envelope;
+pub(crate) mod expiration;
 pub(crate) mod export;
 pub(crate) mod failure;
 pub(crate) mod families;

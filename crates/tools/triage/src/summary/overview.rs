@@ -4,7 +4,7 @@ use crate::decide::identity::is_deduplication_id;
 use crate::decide::phrasing::Phrasing;
 use crate::decide::publishes::EqualPayloads;
 use crate::evidence::path::{body_paths, in_json};
-use crate::evidence::terms::EXPECT_UNMATCHED;
+use crate::evidence::terms::{EXPECT_UNMATCHED, WANTED_AFTER_EXPIRY};
 use crate::sort::SortByIndex as _;
 use crate::summary::grouping::GroupKey;
 use crate::{
@@ -355,6 +355,7 @@ fn questions(rows: &[Row]) -> Vec<OpenQuestion> {
         Question::Unmatched => EXPECT_UNMATCHED,
         Question::Creation => "created",
         Question::TimeToLive => "ttl",
+        Question::Expiration => WANTED_AFTER_EXPIRY,
         Question::Operation => "operation",
         Question::Independence => "independent-queues",
         Question::Encoding => "encoding",

@@ -280,7 +280,7 @@ fn null_matches_only_at_a_path_that_some_message_has() {
 #[test]
 fn invalid_terms_are_errors() {
     for (terms, code) in [
-        (json!({"version": 6}), "terms_version"),
+        (json!({"version": 7}), "terms_version"),
         (json!({"created": "yesterday"}), "not_a_moment"),
         (json!({"rules": [{"effect": "none"}]}), "bad_rule"),
         (json!({"rules": [{"where": {}, "fixed": true, "ttl": "1d"}]}), "bad_rule"),

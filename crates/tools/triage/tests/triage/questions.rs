@@ -45,6 +45,7 @@ impl Answers {
             Question::Unmatched => panic!("these answers have no rules"),
             Question::Creation => statement.created = said(policy.now - HOUR),
             Question::TimeToLive => policy.ttl_seconds = Some(864_000),
+            Question::Expiration => statement.wanted_after_expiry = said(true),
             Question::Operation => {
                 let stays =
                     record.operations.iter().find(|it| it.warning.is_none() && it.path.starts_with("body"));

@@ -51,8 +51,29 @@ pub(crate) fn creation_time(message: &Message, said: &Statement) -> Option<i64> 
     created(message, said).map(|it| it.at())
 }
 
-/// Like `age`, but if the `created` term is a path, a message with no time there cannot pass on the broker's timestamp.
+/// The age and the time to live in microseconds.
+///
+/// A RabbitMQ expiration matters only to a message that is otherwise young enough, so the statement about it lifts no other limit.
 pub(super) fn age_and_ttl<'a>(
+    message: &'a Message,
+    policy: &Policy,
+    scope: &'a Scope,
+    was_redriven: bool,
+) -> (Fact<i64>, Fact<i64>, Grounds<'a>) {
+    let (age, ttl, grounds) = age_by_created_term(message, policy, scope, was_redriven);
+    let Some(expiration) = message.expiration() else { return (age, ttl, grounds) };
+    if age.is_below(ttl) != Fact::Known(true) || !expiration.has_passed(policy.now) {
+        return (age, ttl, grounds);
+    }
+    match &scope.statement.wanted_after_expiry {
+        Some(wanted) if wanted.value => (age, ttl, Grounds::given(Reason::WantedAfterExpiry, wanted)),
+        Some(unwanted) => (Fact::Known(0), Fact::Known(0), Grounds::given(Reason::ProducerExpired, unwanted)),
+        None => (Fact::Unknown, ttl, Grounds::shown(Reason::ExpirationPassed, &expiration.path).of_unknown()),
+    }
+}
+
+/// Like `age`, but if the `created` term is a path, a message with no time there cannot pass on the broker's timestamp.
+fn age_by_created_term<'a>(
     message: &'a Message,
     policy: &Policy,
     scope: &'a Scope,

@@ -4,6 +4,7 @@ use super::{Again, Family, content, read_producer_headers, read_script_fields};
 use crate::decide::resend::{Caveat, NoCommand, Resend, part, quoted};
 use crate::decide::route::{EXCHANGE_PREFIX, QUEUE_HEADER, REDRIVE_ID_HEADER};
 use crate::read::body::{Body, Layer, Loss};
+use crate::read::expiration::Expiration;
 use crate::read::json::{Node, Object, write_string};
 use crate::read::recognize::{DetectionReason, Item};
 use crate::read::time::{Trap, Unit};
@@ -192,6 +193,7 @@ fn deaths(headers: &Object<'_>, record: &mut Message) {
     if let Some(died) = died {
         record.failure.condition = died.found("reason");
         record.origin(Part::Queue, died.found("queue"));
+        record.original_expiration = Expiration::of(died);
     } else {
         let reason = |which: &str| headers.found(&format!("x-{which}-death-reason"));
         let is_delay = has_expired(reason("last").as_ref().map(|it| it.value.as_str()));
