@@ -145,14 +145,15 @@ def test_the_suggested_command_has_the_given_values_but_no_password(shell, rabbi
 
 def test_without_permission_a_route_that_needs_the_key_is_refused(shell, keyed):
     shell.plan(keyed, keyed.seed([order("a")]))
-    assert "key_needed: " in shell.run(keyed, *EXECUTE, *restricted(keyed), status=1)
+    for flags in ((), ("--accept-key-change", keyed.source)):
+        assert "key_needed: " in shell.run(keyed, *EXECUTE, *restricted(keyed), *flags, status=1)
     assert (keyed.depth(keyed.source), keyed.depth(keyed.dlq), shell.events()) == (0, 1, [])
 
 
-def test_without_permission_a_fixed_route_is_used_and_the_new_key_is_reported(shell, rabbitmq):
+def test_a_key_that_was_changed_is_restored_by_the_next_redrive(shell, rabbitmq):
     messages = rabbitmq.seed([order("a")])
     shell.plan(rabbitmq, messages)
-    assert "key_changes: " in shell.run(rabbitmq, *EXECUTE, *restricted(rabbitmq))
+    shell.run(rabbitmq, *EXECUTE, *restricted(rabbitmq), "--accept-key-change", rabbitmq.source)
     rabbitmq.reject(1)
     shell.plan(rabbitmq, messages, redrives=1)
     shell.run(rabbitmq, *EXECUTE)

@@ -200,7 +200,10 @@ class Incident(RuleBasedStateMachine):
         status, output = self.command(*arguments, kill=kill)
         if "no_source" in output:
             status, output = self.command(*arguments, "--to", self.world.queues[0])
-        self.may_change_key = "key_changes" in output
+        self.may_change_key = "key_changes" in output and status is not None
+        if self.may_change_key:
+            flags = [f"--accept-key-change={queue}" for queue in self.world.queues]
+            status, output = self.command(*arguments, *flags)
         arrived = []
         self.world.consume(lambda seen: arrived.append(seen) or self.judge.deliver(seen, self.may_change_key))
         if isinstance(self.world, RabbitWorld):

@@ -70,6 +70,7 @@ def parse_arguments(arguments: list[str], console: Console) -> argparse.Namespac
     add(run, "--returns-to", action="append", default=[], metavar="NAME")
     add(run, "--accept-no-dlq", action="append", default=[], metavar="QUEUE")
     add(run, "--workers-can-write", action="append", default=[], metavar="QUEUE")
+    add(run, "--accept-key-change", action="append", default=[], metavar="QUEUE")
     add(archive, "--held", action="store_true")
     add(archive, "--cause", action="append", default=[])
     add(archive, "--reason", type=words, required=True, metavar="TEXT")
@@ -108,6 +109,7 @@ def command_parts(options: argparse.Namespace) -> dict[str, str]:
         *(word for name in getattr(options, "returns_to", []) for word in ("--returns-to", name)),
         *(f"--accept-no-dlq={queue}" for queue in getattr(options, "accept_no_dlq", [])),
         *(f"--workers-can-write={queue}" for queue in getattr(options, "workers_can_write", [])),
+        *(f"--accept-key-change={queue}" for queue in getattr(options, "accept_key_change", [])),
     ]
     return {
         "script": shlex.join([*(["uv", "run"] if "UV" in os.environ else [Path(sys.executable).name]), sys.argv[0]]),

@@ -44,6 +44,12 @@ GUIDED_TEXT: dict[str, tuple[str, str]] = {
         "การ retry ของ Celery อาจสูญหาย ให้กำหนดสิทธิ์ write บน ^dlq-lab\\.redrive\\. แก่ worker ของคิว {queue} "
         "แล้วรันคำสั่งอีกครั้ง",
     ),
+    "key_changes": (
+        "Routing keys would change to {queue}. Give this user configure, write and read permission on "
+        "^dlq-lab\\.redrive\\. and write permission on that queue, or run the command again to accept the change.",
+        "ค่า routing key จะเปลี่ยนเป็น {queue} ให้กำหนดสิทธิ์ configure, write และ read บน ^dlq-lab\\.redrive\\. "
+        "และสิทธิ์ write บนคิวนั้นแก่ผู้ใช้นี้ หรือรันคำสั่งอีกครั้งเพื่อยอมรับการเปลี่ยนนี้",
+    ),
     "same_queue": ("{queue} is both the DLQ and the destination.", "คิว {queue} เป็นทั้ง DLQ และปลายทาง"),
     "wrong_region": (
         "Expected {queue} but found {found}. Check the queue and --region.",

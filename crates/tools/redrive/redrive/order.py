@@ -6,8 +6,9 @@ from .archive_file import Archive
 from .console import RefusalError
 from .plan import Entry, Plan
 
-# Refusals that can end at any moment, for any message to that queue.
-TRANSIENT_CODES = {"queue_full", "no_consumer", "alarm"}
+# Refusals that can end at any moment, for any message to that queue. No dry run finds `key_changes`, so the operator
+# can lift it only after the sending has started.
+TRANSIENT_CODES = {"queue_full", "no_consumer", "alarm", "key_changes"}
 
 
 class Order:

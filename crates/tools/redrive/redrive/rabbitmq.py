@@ -325,7 +325,9 @@ class RabbitMq:
             is_unchanged = router.after_failure(destination, destination, self.queue) == route and route & dlqs
             if not (is_automatic and (has_fixed_key or is_unchanged)):
                 raise RefusalError("key_needed", queue=destination, key=key)
-            self.console.warn("key_changes", queue=destination)
+            if destination not in self.options.accept_key_change:
+                flag = shlex.quote(f"--accept-key-change={destination}")
+                raise RefusalError("key_changes", queue=destination, flag=flag)
 
     def send(self, message: Message, destination: str, redrive_id: str) -> str | None:
         origin = self.origin(message)

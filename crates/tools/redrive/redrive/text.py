@@ -466,9 +466,11 @@ TEXT: dict[str, tuple[str, str]] = {
         "บน ^dlq-lab\\.redrive\\. และสิทธิ์ write บน {queue} แก่ผู้ใช้นี้",
     ),
     "key_changes": (
-        "This user cannot declare and bind an exchange, so the routing key changes to {queue}. The original is in "
-        "the header x-dlq-lab-routing-key.",
-        "ผู้ใช้นี้สร้างและ bind exchange ไม่ได้ routing key จึงเปลี่ยนเป็น {queue} ค่าเดิมอยู่ใน header x-dlq-lab-routing-key",
+        "This user cannot declare and bind the redrive exchange, so routing keys would change to {queue}. Give it "
+        "configure, write and read permission on ^dlq-lab\\.redrive\\. and write permission on that queue. If the "
+        "consumer does not use the key, pass {flag}",
+        "ผู้ใช้นี้สร้างและ bind exchange สำหรับ redrive ไม่ได้ ค่า routing key จึงจะเปลี่ยนเป็น {queue} ให้กำหนดสิทธิ์ configure, "
+        "write และ read บน ^dlq-lab\\.redrive\\. และสิทธิ์ write บนคิวนั้น หาก consumer ไม่ได้ใช้ค่านี้ ให้ระบุ {flag}",
     ),
     "no_redrive_policy": (
         "The redrive policy of {queue} does not name this DLQ, so a message that fails again would not return. Fix "
@@ -824,6 +826,11 @@ TEXT: dict[str, tuple[str, str]] = {
     "help --workers-can-write": (
         "State that this queue's Celery workers have write permission on the redrive exchange; repeatable",
         "ยืนยันว่า worker ของ Celery ในคิวนี้มีสิทธิ์ write บน exchange สำหรับ redrive ระบุซ้ำได้",
+    ),
+    "help --accept-key-change": (
+        "If this user cannot create the redrive exchange, send to this queue with its name as the routing key; "
+        "repeatable",
+        "หากผู้ใช้นี้สร้าง exchange สำหรับ redrive ไม่ได้ ให้ส่งไปยังคิวนี้โดยใช้ชื่อคิวเป็น routing key ระบุซ้ำได้",
     ),
     "help --held": (
         "Select every message that triage held, unless it only waits for an answer",

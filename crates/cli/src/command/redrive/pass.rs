@@ -64,6 +64,9 @@ pub(super) struct PassEnd {
     held_queues: BTreeSet<String>,
     #[serde(skip)]
     pub(super) outcomes: BTreeMap<u32, String>,
+    /// The messages to try again, because the operator has lifted their refusal.
+    #[serde(skip)]
+    pub(super) lifted: BTreeSet<u32>,
 }
 
 impl Incident<'_> {
@@ -93,19 +96,26 @@ impl Incident<'_> {
             let bar = format!("{}{}", "#".repeat(filled), "-".repeat(BAR_WIDTH.saturating_sub(filled)));
             self.text("progress.sending", &[("bar", &bar), ("sent", &tally.sent), ("total", &total)])
         })?;
-        let outcomes: Vec<Outcome> = output.all("progress")?;
+        let mut outcomes: Vec<Outcome> = output.all("progress")?;
+        // A dry run declares nothing and reads no message, so some risks show only now.
+        let lifted = self.ask_risks(&outcomes, false)?;
+        outcomes.retain(|it| !lifted.contains(&it.number));
         self.refusal_lines(&outcomes).iter().try_for_each(|line| self.print(line))?;
-        let end = PassEnd {
+        let mut end = PassEnd {
             outcomes: outcomes.into_iter().map(|it| (it.number, it.code)).collect(),
+            lifted,
             ..output.one("pass")?
         };
+        for step in batch.iter().filter(|it| end.lifted.contains(&it.number)) {
+            end.held_queues.remove(&step.queue);
+        }
         let has = |step: &Step, code: &str| end.outcomes.get(&step.number).is_some_and(|it| it == code);
         self.name_missing(batch.iter().filter(|it| has(it, "not_found")))?;
         for step in batch.iter().filter(|it| !is_canary && has(it, "sent")) {
             tally.watched.insert(step.number, step.key.clone());
             *tally.sent_by_group.entry(step.key.clone()).or_default() += 1;
         }
-        let numbers = batch.iter().map(|it| it.number);
+        let numbers = batch.iter().map(|it| it.number).filter(|it| !end.lifted.contains(it));
         let settled: BTreeSet<_> =
             numbers.filter(|it| !end.keeps_failing || end.outcomes.contains_key(it)).collect();
         steps.retain(|it| !settled.contains(&it.number) && !end.held_queues.contains(&it.queue));

@@ -1,4 +1,4 @@
-//! Asks about each destination where a message could be lost. The script sends there only with a flag, which *Yes* adds.
+//! Asks about each risk that the script finds at the broker. It sends then only with a flag, which *Yes* adds.
 
 use super::Incident;
 use super::step::Outcome;
@@ -7,15 +7,24 @@ use crate::command::Error;
 use std::collections::BTreeSet;
 
 /// The code of each such refusal, and the script's flag that lifts it for one queue.
-const RISKS: [(&str, &str); 2] =
-    [("no_dlq", "--accept-no-dlq"), ("worker_permission", "--workers-can-write")];
+const RISKS: [(&str, &str); 3] = [
+    ("no_dlq", "--accept-no-dlq"),
+    ("worker_permission", "--workers-can-write"),
+    ("key_changes", "--accept-key-change"),
+];
 
 impl Incident<'_> {
-    /// Asks the questions that these outcomes raise and this round has not answered. Returns whether any got *Yes*.
-    pub(super) fn ask_risks(&mut self, outcomes: &[Outcome], can_go_back: bool) -> Result<bool, Error> {
+    /// Asks the questions that these outcomes raise and this round has not answered.
+    ///
+    /// Returns the numbers of the messages whose refusal an answer has lifted.
+    pub(super) fn ask_risks(
+        &mut self,
+        outcomes: &[Outcome],
+        can_go_back: bool,
+    ) -> Result<BTreeSet<u32>, Error> {
         let refusals = outcomes.iter().filter(|it| RISKS.iter().any(|(code, _)| it.code == *code));
         let risks: BTreeSet<_> = refusals.filter_map(|it| Some((&it.code, it.queue.as_ref()?))).collect();
-        let mut is_any_accepted = false;
+        let mut lifted = BTreeSet::new();
         for (code, queue) in risks {
             let key = format!("{code}:{queue}");
             if self.folder.state.answers.contains_key(&key) {
@@ -29,9 +38,13 @@ impl Incident<'_> {
                 self.choose(&question, YES_NO_UNKNOWN)?
             };
             self.remember(&key, answer.id())?;
-            is_any_accepted |= answer == Answer::Yes;
+            if answer == Answer::Yes {
+                let refused =
+                    outcomes.iter().filter(|it| it.code == *code && it.queue.as_ref() == Some(queue));
+                lifted.extend(refused.map(|it| it.number));
+            }
         }
-        Ok(is_any_accepted)
+        Ok(lifted)
     }
 
     /// The script's flags for the questions that got *Yes* in this round.

@@ -129,7 +129,7 @@ impl Incident<'_> {
         self.folder.save()?;
         let end = self.pass(canaries, steps, tally, true)?;
         let (mut has_sent, mut has_missing) = (false, false);
-        for canary in canaries {
+        for canary in canaries.iter().filter(|it| !end.lifted.contains(&it.number)) {
             match end.outcomes.get(&canary.number).map(String::as_str) {
                 Some("sent") => {
                     has_sent = true;

@@ -58,7 +58,7 @@ impl Incident<'_> {
             let output =
                 self.script.run_on_draft(&command, draft, &mut |_| self.text("progress.checking", &[]))?;
             let outcomes: Vec<Outcome> = output.all("progress")?;
-            if !self.ask_risks(&outcomes, !draft.is_empty())? {
+            if self.ask_risks(&outcomes, !draft.is_empty())?.is_empty() {
                 break (output, outcomes);
             }
         };
