@@ -71,6 +71,7 @@ def parse_arguments(arguments: list[str], console: Console) -> argparse.Namespac
     add(run, "--accept-no-dlq", action="append", default=[], metavar="QUEUE")
     add(run, "--workers-can-write", action="append", default=[], metavar="QUEUE")
     add(run, "--accept-key-change", action="append", default=[], metavar="QUEUE")
+    add(run, "--not-redriven-from", action="append", default=[], metavar="QUEUE")
     add(archive, "--held", action="store_true")
     add(archive, "--cause", action="append", default=[])
     add(archive, "--reason", type=words, required=True, metavar="TEXT")
@@ -110,6 +111,7 @@ def command_parts(options: argparse.Namespace) -> dict[str, str]:
         *(f"--accept-no-dlq={queue}" for queue in getattr(options, "accept_no_dlq", [])),
         *(f"--workers-can-write={queue}" for queue in getattr(options, "workers_can_write", [])),
         *(f"--accept-key-change={queue}" for queue in getattr(options, "accept_key_change", [])),
+        *(f"--not-redriven-from={queue}" for queue in getattr(options, "not_redriven_from", [])),
     ]
     return {
         "script": shlex.join([*(["uv", "run"] if "UV" in os.environ else [Path(sys.executable).name]), sys.argv[0]]),

@@ -50,6 +50,11 @@ GUIDED_TEXT: dict[str, tuple[str, str]] = {
         "ค่า routing key จะเปลี่ยนเป็น {queue} ให้กำหนดสิทธิ์ configure, write และ read บน ^dlq-lab\\.redrive\\. "
         "และสิทธิ์ write บนคิวนั้นแก่ผู้ใช้นี้ หรือรันคำสั่งอีกครั้งเพื่อยอมรับการเปลี่ยนนี้",
     ),
+    "other_dlq": (
+        "{queue} gets a copy of each. If nobody has redriven them from there, and nobody will, run the command again "
+        "to state that.",
+        "คิว {queue} ได้รับสำเนาของทุกข้อความด้วย หากยังไม่มีใคร redrive จากคิวนั้น และจะไม่มีใครทำ ให้รันคำสั่งอีกครั้งเพื่อยืนยัน",
+    ),
     "same_queue": ("{queue} is both the DLQ and the destination.", "คิว {queue} เป็นทั้ง DLQ และปลายทาง"),
     "wrong_region": (
         "Expected {queue} but found {found}. Check the queue and --region.",

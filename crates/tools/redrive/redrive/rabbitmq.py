@@ -19,6 +19,7 @@ from .console import Console, RedriveError, RefusalError, listed
 from .frameworks import CELERY
 from .management import REFRESH_SECONDS, STATISTICS, TOTALS, Management
 from .origin import Origin
+from .other_dlqs import other_dlq, queues_beside
 from .publisher import Publisher
 from .queue_settings import delayed_retry_type, delivery_limit, overflow_mode, queue_limit, queue_setting
 from .rabbitmq_message import EXCHANGE_PREFIX, RESTORED_HEADER, Delivery, deaths_in, headers_of, publishable, redriven
@@ -311,6 +312,9 @@ class RabbitMq:
         if is_automatic and not route & {*dlqs, destination}:
             raise RefusalError("no_return_route", queue=destination, key=key, found=listed(route))
         self.check_has_dlq(destination, bool(route))
+        others = queues_beside(self.management, self.queue, destination, key, headers, message)
+        if unnamed := others - set(self.options.not_redriven_from):
+            raise other_dlq(min(unnamed))
         if key == destination:
             return
         if not self.may_use_exchange(destination, origin):

@@ -1,5 +1,6 @@
 """Works out where RabbitMQ would dead-letter a message."""
 
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
@@ -42,17 +43,19 @@ class Router:
 
     def after_failure(self, source: str, key: str, dlq: str) -> set[str]:
         """Returns every queue on the dead-letter route from `source`, through any retry queues."""
-        found: set[str] = set()
+        return {queue for targets in self.failure_steps(source, key, dlq) for queue in targets}
+
+    def failure_steps(self, source: str, key: str, dlq: str) -> Iterator[set[str]]:
+        """Yields the queues that each dead-lettering step on that route puts the message in."""
         steps, seen = [(source, key)], {(source, key)}
         while steps:
             name, key = steps.pop()
             targets, key = self.next_queues(name, key)
+            yield targets
             for target in targets:
-                found.add(target)
                 if target not in {source, dlq} and (target, key) not in seen:
                     seen.add((target, key))
                     steps.append((target, key))
-        return found
 
     def next_queues(self, name: str, key: str) -> tuple[set[str], str]:
         """Returns the queues that a queue dead-letters into, and the routing key that the message then has."""

@@ -443,6 +443,12 @@ TEXT: dict[str, tuple[str, str]] = {
         "คิว {queue} ไม่มี DLQ ข้อความที่ล้มเหลวอีกครั้งจึงอาจสูญหาย ให้ตั้ง DLQ ให้คิวนี้ หาก consumer เก็บข้อความที่ล้มเหลวซ้ำไว้เอง "
         "หรือคุณยอมรับความเสี่ยง ให้ระบุ {flag}",
     ),
+    "other_dlq": (
+        "The route to this DLQ also puts the message in {queue}, and a redrive from both would send it twice. If "
+        "nobody has redriven it from there, and nobody will, pass {flag}",
+        "เส้นทางที่มายัง DLQ นี้ส่งข้อความไปยังคิว {queue} ด้วย หาก redrive จากทั้งสองคิว ข้อความจะถูกส่งซ้ำ "
+        "หากยังไม่มีใคร redrive ข้อความนี้จากคิวนั้น และจะไม่มีใครทำ ให้ระบุ {flag}",
+    ),
     "symfony_failure": (
         "It has Symfony's SentToFailureTransportStamp, so Messenger would discard it if it failed again. Retry it "
         "with: php bin/console messenger:failed:retry",
@@ -831,6 +837,10 @@ TEXT: dict[str, tuple[str, str]] = {
         "If this user cannot create the redrive exchange, send to this queue with its name as the routing key; "
         "repeatable",
         "หากผู้ใช้นี้สร้าง exchange สำหรับ redrive ไม่ได้ ให้ส่งไปยังคิวนี้โดยใช้ชื่อคิวเป็น routing key ระบุซ้ำได้",
+    ),
+    "help --not-redriven-from": (
+        "State that nobody has redriven, or will redrive, the copies that this other queue gets; repeatable",
+        "ยืนยันว่ายังไม่มีใคร redrive สำเนาที่คิวอื่นนี้ได้รับ และจะไม่มีใครทำ ระบุซ้ำได้",
     ),
     "help --held": (
         "Select every message that triage held, unless it only waits for an answer",

@@ -7,10 +7,11 @@ use crate::command::Error;
 use std::collections::BTreeSet;
 
 /// The code of each such refusal, and the script's flag that lifts it for one queue.
-const RISKS: [(&str, &str); 3] = [
+const RISKS: [(&str, &str); 4] = [
     ("no_dlq", "--accept-no-dlq"),
     ("worker_permission", "--workers-can-write"),
     ("key_changes", "--accept-key-change"),
+    ("other_dlq", "--not-redriven-from"),
 ];
 
 impl Incident<'_> {
