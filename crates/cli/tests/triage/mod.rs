@@ -13,6 +13,7 @@ mod holds;
 mod incident;
 mod kinds;
 mod ledger;
+mod list_items;
 mod note_columns;
 mod note_secrets;
 mod operation_ids;

@@ -186,7 +186,7 @@ impl<'a> Analysis<'a> {
             .results
             .operation_paths
             .iter()
-            .filter(|(path, _)| !self.results.is_failure_attribute(path))
+            .filter(|(path, _)| self.results.is_offered(path))
             .map(|(path, it)| (path.clone(), it.messages))
             .collect();
         paths.sort_by_index(|(_, count)| Reverse(*count));

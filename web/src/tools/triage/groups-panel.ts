@@ -14,7 +14,7 @@ import type { BenchText } from './words.en.ts';
 const answers = { fixed: ['yes', 'no'], effect: ['none', 'happened', 'unknown'] } as const;
 
 /** The reasons whose sentence a group shows, because the name of their cause does not say what to do. */
-const explainedReasons = ['not_independent', 'independence_unknown', 'similar_row_id', 'expiration_passed'];
+const explainedReasons = ['not_independent', 'independence_unknown', 'similar_row_id', 'expiration_passed', 'one_of_several_items'];
 
 /** The terms that state the side effect for all messages at once. */
 const blanketTerms = ['effect', 'effect-known'];

@@ -10,9 +10,15 @@ import type { Context } from './context.ts';
 import { count, duration } from './format.ts';
 import { describeValue } from './group-values.ts';
 import { byCause, toneOf } from './outcomes.ts';
-import { termField } from './settings-panel.ts';
+import { type Term, termField } from './settings-panel.ts';
 
-const messageTerms = ['created', 'original', 'redrives', 'encoding'] as const;
+const usualTerms: Term[] = ['created', 'original', 'redrives', 'encoding'];
+
+/** The side effect is answered for a group, except where only a message's own answer releases it. */
+function messageTerms({ session }: Context, { overview }: TriageScreen, { selector }: MessageView): Term[] {
+  const hasBatches = overview.outcomes.some(({ reason }) => reason === 'one_of_several_items');
+  return hasBatches || session.value('effect', selector) ? ['effect', ...usualTerms] : usualTerms;
+}
 
 function gateRow({ text, words }: Context, { gate, passes, reason, source }: GateView): TemplateResult {
   const tone = passes === null ? 'unknown' : passes ? 'pass' : 'hold';
@@ -35,7 +41,7 @@ function messageDetails(context: Context, screen: TriageScreen, message: Message
   ].filter(([, value]) => value);
   // The redrive command reads the body from a file of this name.
   const saveBody = () => context.save({ kind: 'body', number }, 'body.bin', 'application/octet-stream');
-  const fields = selector && messageTerms.map((term) => html`<div>${termField(context, term, selector)}</div>`);
+  const fields = selector && messageTerms(context, screen, message).map((term) => html`<div>${termField(context, term, selector)}</div>`);
   const outcomes = message.outcomes.flatMap((value) => describeValue(value, screen, context.words));
   return html`<section class="message" aria-label=${words.title(number)}>
     <h3>${words.title(number)} <span class="note">${context.words.location(message.file, message.line)}</span></h3>

@@ -76,6 +76,7 @@ impl Cause {
             | Reason::EffectNotKnown
             | Reason::UnreadRow
             | Reason::SimilarRowId
+            | Reason::OneOfSeveralItems
             | Reason::CopyEffectUnknown
             | Reason::RedrivePending
             | Reason::MayHaveRun

@@ -96,5 +96,6 @@ string_enum! {
         SimilarRowId = "similar_row_id",
         ExpirationPassed = "expiration_passed",
         WantedAfterExpiry = "wanted_after_expiry",
+        OneOfSeveralItems = "one_of_several_items",
     }
 }

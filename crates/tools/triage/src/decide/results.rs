@@ -18,6 +18,7 @@ use crate::decide::subject::{Purpose, Subject};
 use crate::decide::suggestion::CandidateStats;
 use crate::error::{Error, ErrorKind};
 use crate::evidence::join_tally::JoinTally;
+use crate::evidence::list_items::{ids_of_other_items, other_items};
 use crate::evidence::options::Settings;
 use crate::evidence::path::{Field, Fields, Path, Target, body_paths, queue};
 use crate::evidence::scope::Scope;
@@ -25,10 +26,10 @@ use crate::evidence::spelling::{NearMatch, SpellingCheck, Spellings, UNCONFIRMED
 use crate::evidence::unmatched;
 use crate::summary::grouping::{Grouper, Grouping};
 use crate::{
-    Broken, Broker, ExportSummary, JoinSummary, Message, Notice, Place, ReadErrorCode, Reason, Row, Source,
-    Unreadable, Verdict, WarningCode,
+    Broken, Broker, Candidate, ExportSummary, JoinSummary, Message, Notice, Place, ReadErrorCode, Reason,
+    Row, Source, Unreadable, Verdict, WarningCode,
 };
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 /// How many messages are read between two progress reports.
@@ -46,6 +47,8 @@ pub(crate) struct Results {
     pub(crate) records_before: Vec<u32>,
     pub(crate) summary: Option<ExportSummary>,
     pub(crate) operation_paths: BTreeMap<String, CandidateStats>,
+    /// Those of them that are in one of several items of some message, and so cannot identify it.
+    pub(crate) item_paths: BTreeSet<String>,
     /// The operation ID path to suggest if most tool calls have no stable candidate.
     pub(crate) id_argument: Option<String>,
     pub(crate) grouping: Grouping,
@@ -187,8 +190,12 @@ impl<'a> Pass<'a> {
         let fields = settings.fields(&message, export);
         self.grouper.push(&fields);
         self.unseen_paths.retain(|path| matches!(fields.get(path), Field::Absent | Field::NoRow));
+        let other_ids = ids_of_other_items(&fields);
         for (join, tally) in self.joins.iter_mut().enumerate() {
             tally.add(fields.ids(), &fields.rows[join], rules.rows_conflict(&fields, join));
+            for id in other_ids.iter().filter(|id| !id.is_empty()) {
+                tally.add_other_item(id);
+            }
         }
         let values = rules.values(&fields);
         let matching = rules.matching(&values);
@@ -248,6 +255,11 @@ impl<'a> Pass<'a> {
         fingerprint.failed_again = verdict.failed_again;
         self.publishes.push(index, &fields, Some(&verdict), scope.one_per_payload);
         self.holds_copies.push(verdict.holds_copies);
+        for Candidate { path, .. } in &message.operations {
+            if !results.item_paths.contains(path) && !other_items(&fields, path).is_empty() {
+                results.item_paths.insert(path.clone());
+            }
+        }
         for (rank, candidate) in std::mem::take(&mut message.operations).into_iter().enumerate() {
             let stats = results.operation_paths.entry(candidate.path);
             let stats = stats.or_insert_with_key(|path| CandidateStats::new(message.name_at(path)));

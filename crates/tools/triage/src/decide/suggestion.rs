@@ -70,6 +70,11 @@ impl Results {
             && self.operation_paths.get(path).is_some_and(|it| it.doubt == Some(Doubt::NamesOneJob))
     }
 
+    /// Whether a candidate is offered as the operation ID at all.
+    pub(crate) fn is_offered(&self, path: &str) -> bool {
+        !self.is_failure_attribute(path) && !self.item_paths.contains(path)
+    }
+
     /// Whether different messages share the path's values, although it is not named as their key.
     pub(crate) fn is_shared(&self, path: &str) -> bool {
         self.operation_paths.get(path).is_some_and(|it| it.is_shared && !it.is_key)
@@ -89,7 +94,7 @@ impl Results {
             !path.ends_with(THREAD)
                 && !changes_on_redrive(it.doubt)
                 && !is_deduplication_id(path)
-                && !self.is_failure_attribute(path)
+                && self.is_offered(path)
                 && is_allowed(path)
                 && (is_common(it) || !is_rare(it) && it.is_key && self.id_argument.is_none())
         });

@@ -3,6 +3,7 @@
 use crate::error::{Error, ErrorKind, Location};
 use crate::evidence::join_file::{Table, TableRow};
 use crate::evidence::leaves::{beside_body, of_body};
+use crate::evidence::list_items::is_item_path;
 use crate::evidence::near_miss::{NearMisses, number_in};
 use crate::evidence::similar_id::{is_digits, is_scientific, plain_forms};
 use crate::evidence::text::not_utf8;
@@ -126,6 +127,8 @@ impl Join {
     }
 
     /// The fields of the export whose values this file has, those with the most such values first.
+    ///
+    /// A field of one of several items is left out, because it cannot identify a message.
     pub fn matching_paths(&self, analysis: &Analysis<'_>) -> Vec<String> {
         let cells = self.table.rows.iter().flat_map(TableRow::cells);
         let cells: BTreeSet<&str> = cells.filter(|it| !it.is_empty()).collect();
@@ -138,6 +141,7 @@ impl Join {
                 }
             }
         }
+        found.retain(|path, _| !is_item_path(analysis, path));
         // One shared value, such as a currency, is a coincidence if another field has several.
         let has_several = found.values().any(|it| it.len() > 1);
         let mut found: Vec<_> = found.into_iter().filter(|(_, it)| !has_several || it.len() > 1).collect();

@@ -101,20 +101,14 @@ impl<'a> JoinTally<'a> {
     }
 
     pub(crate) fn add(&mut self, ids: [Option<&str>; 2], rows: &MatchedRows, is_conflict: bool) {
-        let (table, id_column) = (&self.join.table, self.join.id_column());
         for id in ids.into_iter().flatten() {
-            // If a message's ID is in the header or above it, a data row was mistaken for the header or skipped.
-            let mut above = table.skipped.iter().filter_map(|it| it.get(id_column));
-            self.lacks_header |= id == table.headings[id_column] || above.any(|it| it == id);
-            let hidden = self.quoted_ids.find(id).map(|at| self.quoted[at].line);
-            self.stray_quote = self.stray_quote.into_iter().chain(hidden).min();
+            self.look_for_hidden_row(id);
         }
         self.summary.conflicts += usize::from(is_conflict);
         if rows.iter().all(Range::is_empty) {
             self.summary.unmatched_messages += 1;
             for id in ids.into_iter().flatten() {
-                self.mangled.extend(self.find_mangled(id));
-                self.recased.extend(self.find_ignoring_case(id));
+                self.look_for_rewritten_row(id);
             }
         } else {
             self.summary.matched_messages += 1;
@@ -125,6 +119,28 @@ impl<'a> JoinTally<'a> {
                 self.is_matched[range.clone()].fill(true);
             }
         }
+    }
+
+    /// Checks that the row of another item of a message is not lost. Such a row does not count as matched.
+    pub(crate) fn add_other_item(&mut self, id: &str) {
+        self.look_for_hidden_row(id);
+        if self.join.find(id).is_empty() {
+            self.look_for_rewritten_row(id);
+        }
+    }
+
+    fn look_for_hidden_row(&mut self, id: &str) {
+        let (table, id_column) = (&self.join.table, self.join.id_column());
+        // If a message's ID is in the header or above it, a data row was mistaken for the header or skipped.
+        let mut above = table.skipped.iter().filter_map(|it| it.get(id_column));
+        self.lacks_header |= id == table.headings[id_column] || above.any(|it| it == id);
+        let hidden = self.quoted_ids.find(id).map(|at| self.quoted[at].line);
+        self.stray_quote = self.stray_quote.into_iter().chain(hidden).min();
+    }
+
+    fn look_for_rewritten_row(&mut self, id: &str) {
+        self.mangled.extend(self.find_mangled(id));
+        self.recased.extend(self.find_ignoring_case(id));
     }
 
     /// Finds the row whose ID is `id` as a spreadsheet would rewrite it.

@@ -11,6 +11,7 @@ pub(crate) mod leaves;
 pub(crate) mod ledger;
 pub(crate) mod ledger_events;
 pub(crate) mod ledger_line;
+pub(crate) mod list_items;
 mod near_miss;
 pub(crate) mod options;
 pub(crate) mod outcome;

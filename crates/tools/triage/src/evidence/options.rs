@@ -2,11 +2,14 @@
 
 use crate::decide::identity::candidate_at;
 use crate::error::{Error, ErrorKind};
+use crate::evidence::list_items::has_listed_items;
 use crate::evidence::outcome;
 use crate::evidence::path::{Field, Fields, HAS_ROW, Path, Target};
 use crate::evidence::scope::{RuleSet, Scope};
 use crate::read::local_time::Readings;
-use crate::{Join, Ledger, Message, Notice, Policy, Reason, Said, Statement, System, Terms, read_time};
+use crate::{
+    Effect, Join, Ledger, Message, Notice, Policy, Reason, Said, Statement, System, Terms, read_time,
+};
 use lifecycle::Gate;
 use serde::Deserialize;
 use std::borrow::Cow;
@@ -173,6 +176,12 @@ impl Settings {
         }
         if any_file(&|join| fields.has_only_similar_row(join)) {
             scope.to_mut().conflicts.push((Gate::KnownEffect, Reason::SimilarRowId));
+        }
+        if !shared.clears_by_id
+            && shared.stated_effect() != Some(Effect::Happened)
+            && has_listed_items(fields)
+        {
+            scope.to_mut().conflicts.push((Gate::KnownEffect, Reason::OneOfSeveralItems));
         }
         if scope.rules_out_effect()
             && any_file(&|join| fields.has_row(join) && !shared.cleared_files.contains(&join))

@@ -164,7 +164,7 @@ impl Field<'_> {
 pub(crate) struct Fields<'a> {
     pub(crate) message: &'a Message,
     text: &'a str,
-    joins: &'a [Join],
+    pub(super) joins: &'a [Join],
     pub(crate) policy: &'a Policy,
     /// The matching rows in each evidence file.
     pub(crate) rows: Vec<MatchedRows>,
@@ -186,13 +186,17 @@ impl<'a> Fields<'a> {
         fields
     }
 
-    /// The operation ID and the message ID. Until a path is chosen, which gate 6 requires, the likeliest candidate is used.
-    pub(crate) fn ids(&self) -> [Option<&str>; 2] {
-        let operation = match self.policy.operation {
+    /// The operation ID. Until a path is chosen, which gate 6 requires, the likeliest candidate is used.
+    pub(super) fn operation(&self) -> Option<&Candidate> {
+        match self.policy.operation {
             Some(_) => self.operation.get_or_init(|| operation_of(self.message, self.policy)).as_deref(),
             None => self.message.operations.first(),
-        };
-        [operation.map(|it| &*it.value), self.message.broker_id.as_ref().map(|it| &*it.value)]
+        }
+    }
+
+    /// The operation ID and the message ID.
+    pub(crate) fn ids(&self) -> [Option<&str>; 2] {
+        [self.operation().map(|it| &*it.value), self.message.broker_id.as_ref().map(|it| &*it.value)]
     }
 
     pub(crate) fn get(&self, path: &Path) -> Field<'_> {
@@ -361,7 +365,7 @@ pub(crate) fn in_json<'a>(text: &'a str, path: &str) -> Option<Cow<'a, str>> {
 }
 
 /// The member named by the first segment of `path`, as `.name` or `['name']`, and the rest of the path.
-fn member<'a, 'p>(object: &Object<'a>, path: &'p str) -> Option<(Node<'a>, &'p str)> {
+pub(super) fn member<'a, 'p>(object: &Object<'a>, path: &'p str) -> Option<(Node<'a>, &'p str)> {
     let path = path.strip_prefix('.').unwrap_or(path);
     let (name, rest) = match path.strip_prefix("['") {
         Some(quoted) => quoted.split_once("']")?,

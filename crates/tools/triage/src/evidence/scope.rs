@@ -24,6 +24,8 @@ pub(crate) struct Scope {
     pub(crate) confirms_copies: bool,
     /// The evidence files that a rule selects on, and by which it rules out a side effect.
     pub(crate) cleared_files: BTreeSet<usize>,
+    /// Whether a rule that selects by ID rules out a side effect. Only that settles [`Reason::OneOfSeveralItems`].
+    pub(crate) clears_by_id: bool,
     /// Whether a side effect is ruled out without reading the message's row in some evidence file. That does not count.
     pub(crate) has_unread_row: bool,
     pub(crate) created_path: Option<Said<Path>>,
@@ -61,6 +63,7 @@ impl Scope {
             (Gate::RedriveBudget, conflicts(&mut own.redrives, other.redrives.as_ref())),
         ];
         self.counts_own_redrives |= rule.counts_own_redrives;
+        self.clears_by_id |= rule.clears_by_id;
         self.cleared_files.extend(&rule.cleared_files);
         let gates = results.into_iter().filter_map(|(gate, is_conflict)| is_conflict.then_some(gate));
         self.conflicts.extend(gates.map(|gate| (gate, Reason::ConflictingRules)));
@@ -192,6 +195,9 @@ impl RuleSet {
                 scope.statement.redrives.is_some() && rule.selector.0.contains_key("operation_id");
             if scope.rules_out_effect() {
                 scope.cleared_files = conditions.iter().filter_map(|it| set.paths[it.path].join()).collect();
+                scope.clears_by_id = conditions
+                    .iter()
+                    .any(|it| matches!(set.paths[it.path].target, Target::OperationId | Target::MessageId));
             }
             set.has_encoding_rules |= scope.statement.body_encoding.is_some();
             set.add_created_path(&scope);
