@@ -151,7 +151,8 @@ def kafka(runs):
         producer = confluent_kafka.Producer({"bootstrap.servers": "x", "test.mock.num.brokers": 1})
         [broker] = producer.list_topics(timeout=10).brokers.values()
         address = f"{broker.host}:{broker.port}"
-        run(it["command"], it["body"], {"BROKERS": address})
+        run(it["command"], it["body"], {"BROKERS": address}, fails=True)
+        run(it["command"], it["body"], {"BROKERS": address, re.search(r"TOPIC_FOR_\w+", it["command"])[0]: it["queue"]})
         read = ["kcat", "-C", "-b", address, "-t", it["queue"], "-o", "beginning", "-e", "-q"]
         body = subprocess.run([*read, "-f", "%s"], capture_output=True, check=True).stdout
         message = json.loads(subprocess.run([*read, "-J"], capture_output=True, check=True).stdout)

@@ -25,6 +25,8 @@ mod rule_spelling;
 mod saved_files;
 mod sent_ids;
 mod several_keys;
+#[cfg(unix)]
+mod shared_topics;
 mod trace_attributes;
 mod unread_rows;
 

@@ -4,7 +4,7 @@ use super::{MESSAGES, lookup};
 use crate::Language;
 use crate::text::is_unsafe;
 use std::fmt;
-use triage::{Analysis, Console, Content, Detail, NoCommand};
+use triage::{Analysis, Console, Content, Detail, NoCommand, Resend};
 
 /// The file from which a redrive command reads the body.
 pub(super) const BODY_FILE: &str = "body.bin";
@@ -61,15 +61,25 @@ pub fn body(analysis: &Analysis<'_>, language: Language) -> Result<Vec<u8>, Unav
     Err(Unavailable::new("no_body", &reason, language))
 }
 
+/// The command that redrives a message, with its error message in this language. `file` has the exact body.
+pub(super) fn resend(detail: &Detail, file: &str, language: Language) -> Result<Resend, NoCommand> {
+    let mut resend = detail.message.resend(&detail.verdict, file)?;
+    if let Some(topic) = &resend.original_topic {
+        let sentence = MESSAGES.format(language, "report.name_topic", &[("topic", topic)]);
+        resend.explain_topic(&sentence);
+    }
+    Ok(resend)
+}
+
 /// The command that redrives the selected message, with its caveats as comments.
 ///
 /// # Errors
 /// When several messages are selected, the message is held, or no command can send it unchanged.
 pub fn command(analysis: &Analysis<'_>, language: Language) -> Result<String, Unavailable> {
-    let Detail { message, verdict, .. } = selected(analysis, language)?;
+    let detail = selected(analysis, language)?;
     let unavailable =
         |reason| Unavailable { code: "no_resend", message: lookup("no_command", reason, language) };
-    let resend = message.resend(&verdict, BODY_FILE).map_err(unavailable)?;
+    let resend = resend(&detail, BODY_FILE, language).map_err(unavailable)?;
     let marker = if resend.console == Console::Javascript { "//" } else { "#" };
     let comment = |text: &str| format!("{marker} {}", text.replace('\n', &format!("\n{marker} ")));
     let mut lines = Vec::new();
@@ -77,7 +87,7 @@ pub fn command(analysis: &Analysis<'_>, language: Language) -> Result<String, Un
         lines.push(comment(&MESSAGES.format(
             language,
             "report.save_body",
-            &[("number", &message.place.number)],
+            &[("number", &detail.message.place.number)],
         )));
     }
     lines.extend(resend.caveats.iter().map(|caveat| comment(&lookup("caveat", caveat, language))));

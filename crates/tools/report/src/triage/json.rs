@@ -1,6 +1,6 @@
 //! The triage report as JSON, streamed one message at a time.
 
-use super::command::BODY_FILE;
+use super::command::{BODY_FILE, resend};
 use super::{Report, decision};
 use crate::write_json;
 use serde::ser::{Error as _, SerializeSeq as _};
@@ -61,8 +61,9 @@ impl Serialize for Entries<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut entries = serializer.serialize_seq(None)?;
         for (row, detail) in self.0.rows().iter().zip(self.0.details()) {
-            let Detail { input, message, verdict, inquiry, .. } = detail.map_err(S::Error::custom)?;
-            let command = message.resend(&verdict, BODY_FILE);
+            let detail = detail.map_err(S::Error::custom)?;
+            let command = resend(&detail, BODY_FILE, self.0.options.language);
+            let Detail { input, message, verdict, inquiry, .. } = detail;
             entries.serialize_element(&Entry {
                 decided: decision(verdict.stopped),
                 cause: row.cause(),

@@ -23,6 +23,9 @@ pub struct Resend {
     pub deletion: Option<String>,
     /// What to know before running the command.
     pub caveats: Vec<Caveat>,
+    /// The original topic, if the command fails until the user names a topic. It is then the shell's error message.
+    #[serde(skip)]
+    pub original_topic: Option<String>,
 }
 
 /// Where a command is run.
@@ -161,6 +164,22 @@ pub(crate) fn quoted(value: &str) -> Option<String> {
     shlex::try_quote(value).ok().map(String::from)
 }
 
+/// A shell word that fails until the user names the topic, because other consumers read the original one too.
+///
+/// Each topic and consumer group has its own variable, so that the answer for one message is not used for another consumer's.
+pub(crate) fn topic_to_name(topic: &str, group: Option<&str>) -> Result<String, NoCommand> {
+    // Shells differ in how they read quotes inside this expansion, so the topic must need none.
+    let is_plain = |it: char| {
+        if it.is_ascii() { it.is_ascii_alphanumeric() || "._-/:=@+,%".contains(it) } else { !it.is_control() }
+    };
+    if !topic.chars().all(is_plain) {
+        return Err(NoCommand::UnsafeName);
+    }
+    let consumer = group.map_or_else(|| topic.to_owned(), |group| format!("{topic}_{group}"));
+    let name = consumer.replace(|it: char| !it.is_ascii_alphanumeric(), "_").to_ascii_uppercase();
+    Ok(format!("\"${{TOPIC_FOR_{name}:?{topic}}}\""))
+}
+
 /// Quotes a value as a single-quoted Ruby or JavaScript string; `None` if it contains a control character or line separator.
 pub(crate) fn quoted_in_a_program(value: &str) -> Option<String> {
     let is_plain =
@@ -169,8 +188,15 @@ pub(crate) fn quoted_in_a_program(value: &str) -> Option<String> {
 }
 
 impl Resend {
+    /// Replaces [`Resend::original_topic`] in the shell's error message with a sentence, which must need no quoting.
+    pub fn explain_topic(&mut self, sentence: &str) {
+        if let Some(topic) = &self.original_topic {
+            self.command = self.command.replacen(&format!(":?{topic}}}"), &format!(":?{sentence}}}"), 1);
+        }
+    }
+
     fn of(console: Console, command: String, caveats: &[Caveat]) -> Self {
-        Resend { console, command, deletion: None, caveats: caveats.to_vec() }
+        Resend { console, command, deletion: None, caveats: caveats.to_vec(), original_topic: None }
     }
 
     /// A command that retries a job in place by its ID, so the bytes never leave the job store.

@@ -363,14 +363,12 @@ fn exported_values_cannot_escape_their_quotes_in_a_command() {
     let command = |paste: &str| resent(paste, passes).map(|resend| resend.command);
     assert_eq!(
         command(&kafka("orders", "k-1")).as_deref(),
-        Some("kcat -P -b \"$BROKERS\" -t orders -X partitioner=murmur2_random -k k-1 dlq-lab-body-1.bin")
-    );
-    assert_eq!(
-        command(&kafka("a'; rm -rf ~ #", "$(id)")).as_deref(),
         Some(
-            r#"kcat -P -b "$BROKERS" -t "a'; rm -rf ~ #" -X partitioner=murmur2_random -k '$(id)' dlq-lab-body-1.bin"#
+            r#"kcat -P -b "$BROKERS" -t "${TOPIC_FOR_ORDERS:?orders}" -X partitioner=murmur2_random -k k-1 dlq-lab-body-1.bin"#
         )
     );
+    assert!(command(&kafka("orders", "$(id)")).unwrap().ends_with(" -k '$(id)' dlq-lab-body-1.bin"));
+    assert_eq!(command(&kafka("a'; rm -rf ~ #", "k-1")), None);
     // A body that the tool decoded no longer has the bytes that were sent.
     let decoded = kafka("orders", "k-1").replacen('{', "{\"value_schema_id\":5,", 1);
     assert_eq!(command(&decoded), None);

@@ -3,7 +3,7 @@
 use super::manifest::Planned;
 use crate::markdown::{code, code_block};
 use crate::text::is_unsafe;
-use crate::triage::{id, lookup};
+use crate::triage::{command, id, lookup};
 use crate::{Catalog, Language};
 use triage::{Detail, NoCommand, Resend, System, Variant};
 
@@ -26,7 +26,7 @@ pub(super) fn section(detail: &Detail, planned: &Planned, language: Language) ->
         "heading",
         &[("number", &message.place.number), ("operation", &code(operation))],
     );
-    let resend = resend(detail, planned);
+    let resend = resend(detail, planned, language);
 
     let mut facts = vec![MESSAGES.format(language, "deadline", &[("deadline", &planned.deadline)])];
     facts.extend(planned.body.iter().map(|file| MESSAGES.format(language, "body", &[("file", &code(file))])));
@@ -57,10 +57,10 @@ pub(super) fn section(detail: &Detail, planned: &Planned, language: Language) ->
     blocks.join("\n")
 }
 
-fn resend(detail: &Detail, planned: &Planned) -> Result<Resend, NoCommand> {
+fn resend(detail: &Detail, planned: &Planned, language: Language) -> Result<Resend, NoCommand> {
     // Without exact bytes there is only a retry by ID, which reads no file.
     let file = planned.body.as_deref().unwrap_or_default();
-    let resend = detail.message.resend(&detail.verdict, file)?;
+    let resend = command::resend(detail, file, language)?;
     // Escaping a control character would change what the command sends.
     if resend.command.contains(|it| it != '\n' && is_unsafe(it)) {
         return Err(NoCommand::UnsafeName);

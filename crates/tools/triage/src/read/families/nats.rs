@@ -1,7 +1,7 @@
 //! Parses NATS JetStream advisories about failed messages, and the stored messages that they point to.
 
 use super::{Again, Family, content};
-use crate::decide::resend::{Caveat, NoCommand, Resend, part, quoted};
+use crate::decide::resend::{Caveat, NoCommand, Resend, part, quoted, topic_to_name};
 use crate::read::body::{Body, Layer, standard_base64};
 use crate::read::inside::read_producer_header;
 use crate::read::json::Object;
@@ -143,8 +143,9 @@ fn headers(block: &str, path: &str, record: &mut Message) {
 /// in the body.
 fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
     let subject = part(record, Part::Topic).ok_or(NoCommand::NameMissing)?;
-    let (subject, file) = quoted(subject).zip(quoted(file)).ok_or(NoCommand::UnsafeName)?;
-    let command = format!("nats pub {subject} -J --no-templates --force-stdin < {file}");
+    let file = quoted(file).ok_or(NoCommand::UnsafeName)?;
+    let named = topic_to_name(subject, None)?;
+    let command = format!("nats pub {named} -J --no-templates --force-stdin < {file}");
     let caveats = [
         Caveat::NewBrokerId,
         Caveat::EveryConsumerReceives,
@@ -152,5 +153,5 @@ fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> {
         Caveat::HeadersNotKept,
         Caveat::CopyNotMove,
     ];
-    Ok(Resend::shell(command, &caveats))
+    Ok(Resend { original_topic: Some(subject.to_owned()), ..Resend::shell(command, &caveats) })
 }

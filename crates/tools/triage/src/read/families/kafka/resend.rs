@@ -1,7 +1,7 @@
-//! Builds the kcat command that redrives a record to its original topic, with its key and the producer's headers.
+//! Builds the kcat command that redrives a record to a topic that the user names, with its key and the producer's headers.
 
 use super::part;
-use crate::decide::resend::{Caveat, NoCommand, Resend, quoted};
+use crate::decide::resend::{Caveat, NoCommand, Resend, quoted, topic_to_name};
 use crate::{Message, Part, WarningCode};
 
 /// Why kcat cannot send the record, apart from problems with its key or headers; `None` if it can.
@@ -20,7 +20,7 @@ pub(super) fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> 
     let word = |value: &str| quoted(value).ok_or(NoCommand::UnsafeName);
     let (topic, _) = part(record, Part::Topic).ok_or(NoCommand::NameMissing)?;
     let mut command = "kcat -P -b \"$BROKERS\" -t ".to_owned();
-    command += &word(topic)?;
+    command += &topic_to_name(topic, part(record, Part::Group).map(|(group, _)| group))?;
     // kcat's default partitioner differs from Java's, which would break per-key ordering. So set the partition or the partitioner.
     let is_sure = |(number, path): &(&str, &str)| {
         let guess = |warning: &crate::MessageWarning| {
@@ -46,5 +46,5 @@ pub(super) fn resend(record: &Message, file: &str) -> Result<Resend, NoCommand> 
         caveats.push(Caveat::HeadersNotKept);
     }
     caveats.push(Caveat::OrderIsLost);
-    Ok(Resend::shell(command, &caveats))
+    Ok(Resend { original_topic: Some(topic.to_owned()), ..Resend::shell(command, &caveats) })
 }
