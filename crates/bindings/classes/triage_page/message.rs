@@ -3,6 +3,7 @@
 use super::{sentence, with_selected};
 use lifecycle::Gate;
 use report::Options;
+use report::triage::without_flags;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use triage::{Analysis, Detail, GroupValue, Message};
@@ -69,7 +70,7 @@ impl MessageView {
             GateView {
                 gate: result.gate,
                 passes: result.passes,
-                reason: report::triage::why(row, result.reason, language).to_owned(),
+                reason: without_flags(report::triage::why(row, result.reason, language)),
                 source: author.or(result.path).map(|source| options.display(&source)),
             }
         });
@@ -97,7 +98,7 @@ impl MessageView {
             body: message.body().map(|body| preview(&body.bytes, options)),
             decoded: decoded.filter(|body| body.text().is_some()).map(|body| preview(&body.bytes, options)),
             no_body: bytes.err().map(|error| error.to_string()),
-            no_command: command.as_ref().err().map(ToString::to_string),
+            no_command: command.as_ref().err().map(|error| without_flags(&error.to_string())),
             command: command.ok(),
         })
     }

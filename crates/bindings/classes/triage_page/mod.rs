@@ -12,7 +12,7 @@ use bindings::{from_js, to_js};
 use differences::DifferenceCache;
 use js_sys::{Error, Function, Uint8Array};
 use report::Language;
-use report::triage::plan;
+use report::triage::{plan, without_flags};
 use screen::{GroupFilter, TriageScreen};
 use setup::TriageSetup;
 use std::collections::BTreeSet;
@@ -117,7 +117,7 @@ impl TriageSession {
         };
         plan::write(&self.analysis, &from_js(options)?, &mut emit)
             .map(drop)
-            .map_err(|error| tool::failure("no_plan", &error.to_string(), None, None))
+            .map_err(|error| tool::failure("no_plan", &without_flags(&error.to_string()), None, None))
     }
 
     /// The exact bytes of the message with this number, from 1; undefined if the export lacks them.

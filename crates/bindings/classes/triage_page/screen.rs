@@ -6,7 +6,7 @@ use super::doubt::{EvidenceDoubt, doubts};
 use super::message::MessageView;
 use super::{id, sentence};
 use report::Options;
-use report::triage::{cause_label, shared_reason};
+use report::triage::{cause_label, shared_reason, without_flags};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use triage::{
@@ -170,7 +170,7 @@ impl TriageScreen {
             label: options.display(&report::triage::describe_selector(analysis, rule.selector(), &options)),
             statements: rule.statements().map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
         });
-        let notices = report::triage::notices(analysis, &options).into_iter();
+        let notices = report::triage::notices(analysis, &options).into_iter().map(|it| without_flags(&it));
         let unreadable = analysis.unreadable().iter().take(MAX_LISTED).map(|record| {
             (
                 analysis.sources()[record.input].name.clone(),
@@ -191,7 +191,9 @@ impl TriageScreen {
                 .map(|cause| (cause.id(), cause_label(cause, &overview.outcomes, language)))
                 .collect(),
             reasons: reasons
-                .map(|reason| (reason.id(), shared_reason(reason, &overview.outcomes, language).to_owned()))
+                .map(|reason| {
+                    (reason.id(), without_flags(shared_reason(reason, &overview.outcomes, language)))
+                })
                 .collect(),
             answer: stopped.map_or("redrive", |(gate, _)| gate.reason().code()),
             ledger: report::triage::ledger_summary(analysis, language),

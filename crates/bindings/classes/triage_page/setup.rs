@@ -106,7 +106,7 @@ impl TriageSetup {
 
 impl TriageSetup {
     pub(super) fn failure(&self, error: &triage::Error) -> Error {
-        let mut message = report::triage::error(error, self.language);
+        let mut message = report::triage::without_flags(&report::triage::error(error, self.language));
         // Remove the refusal code, which the CLI appends for scripts.
         if let Some(refusal) = error.refusal() {
             message = message.replace(&format!(" ({})", refusal.code.as_str()), "");

@@ -17,6 +17,7 @@ mod list_items;
 mod note_columns;
 mod note_secrets;
 mod operation_ids;
+mod page_sentences;
 #[cfg(unix)]
 mod plan_folder;
 mod possible_copies;

@@ -162,7 +162,7 @@ fn a_journal_line_is_reported_as_a_log_entry() {
 
 #[test]
 fn a_refusal_does_not_ask_for_the_system_that_was_selected() {
-    triage("terms.json --system sqs").assert_prints(2, &["omit `--system`"]);
+    triage("terms.json --system sqs").assert_prints(2, &["Try automatic detection (--system turns it off)"]);
 }
 
 #[test]

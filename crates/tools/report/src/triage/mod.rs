@@ -4,6 +4,7 @@ mod command;
 mod concealed;
 mod csv;
 mod differences;
+mod flags;
 mod held;
 mod holds;
 mod incident;
@@ -16,6 +17,7 @@ mod text;
 mod tool_calls;
 
 pub use command::{Unavailable, body, command};
+pub use flags::without_flags;
 pub use holds::{cause_label, shared_reason, why};
 
 use crate::{Catalog, Format, Language, Options, printable};
