@@ -98,3 +98,13 @@ test('Windows-874 is refused where a rule reads it, also if the caller has read 
     await expect(analyze({ joins: [{ name: 'provider.csv', content }] })).rejects.toMatchObject(error);
   }
 });
+
+test('a note has no value of a join but its status', async () => {
+  const { analyzeDeadLetters } = await engine();
+  const sample = (name: string) => ({ name, content: readFileSync(`${incident}/../holds/note-columns/${name}`) });
+  const analysis = await analyzeDeadLetters(sample('export.json'), { terms: sample('terms.json').content, joins: [sample('bank.csv')] });
+  for (const note of [analysis.report('markdown'), Buffer.from(analysis.plan().get('incident.md') ?? []).toString()]) {
+    expect(note).not.toMatch(/Somchai|Malee/);
+    expect(note).toContain('`bank.status`=`failed`');
+  }
+});

@@ -4,48 +4,11 @@ import { texts } from '../../../web/src/ui/text/language.ts';
 import { faults } from '../axe.ts';
 import { expect, replace, testOf, whole } from '../lab.ts';
 import { benchTexts } from '../words.ts';
-import { answer, button, download, drop, enter, fixture, group, totals } from './triage-steps.ts';
+import { charges, expectReady, exportOf, idsUpTo, noEffect, openCharges, terms } from './triage-charges.ts';
+import { answer, button, download, drop, enter, fixture, group } from './triage-steps.ts';
 
 const test = testOf('bench');
 const words = benchTexts.en;
-
-const exportOf = (bodies: object[]) =>
-  bodies
-    .map((body, index) => ({
-      MessageId: `m-${index + 1}`,
-      Body: JSON.stringify({ type: 'card.charge', schema: 'order.v2', ...body }),
-      Attributes: { SentTimestamp: '1773462486040', DeadLetterQueueSourceArn: 'arn:aws:sqs:eu-west-1:000000000000:orders' },
-    }))
-    .map((message) => JSON.stringify(message))
-    .join('\n');
-
-const idsUpTo = (count: number) => Array.from({ length: count }, (_, index) => `op-${index + 1}`);
-const charges = (count: number) => exportOf(idsUpTo(count).map((id) => ({ operation_id: id })));
-
-/** Terms that answer everything but the side effect and the approval. */
-const terms = (others: object = {}) =>
-  JSON.stringify({
-    now: '2026-03-14T12:00:00Z',
-    operation: 'body.operation_id',
-    ttl: '3d',
-    budget: 1,
-    supports: 'order.v2',
-    redrives: 0,
-    fixed: true,
-    unedited: true,
-    who: 'on-call',
-    source: 'INC-1',
-    ...others,
-  });
-
-const noEffect = { rules: [{ where: { type: 'card.charge' }, effect: 'none' }] };
-
-/** Opens this many charges and a provider's report. */
-const openCharges = (page: Page, count: number, report: string | Uint8Array, others: object = {}) =>
-  drop(page, { 'export.json': charges(count), 'provider.csv': report, 'terms.json': terms(others) });
-
-const expectReady = (page: Page, ready: number, held: number) =>
-  expect(totals(page)).toHaveText(words.result[ready > 0 ? 'ready' : 'decided'](String(ready), String(held)));
 
 const outcomeColumn = (page: Page, file = 'provider.csv') => page.getByRole('combobox', { name: words.evidence.question(file) });
 const copiesAnswer = (page: Page, name: keyof typeof words.copies.answers) =>

@@ -3,6 +3,7 @@
 mod copies;
 mod differences;
 mod doubt;
+mod matching_fields;
 pub(crate) mod message;
 pub(crate) mod screen;
 pub mod setup;
@@ -11,6 +12,7 @@ use crate::tool::{self, Files};
 use bindings::{from_js, to_js};
 use differences::DifferenceCache;
 use js_sys::{Error, Function, Uint8Array};
+use matching_fields::MatchingFieldCache;
 use report::Language;
 use report::triage::{plan, without_flags};
 use screen::{GroupFilter, TriageScreen};
@@ -25,6 +27,7 @@ use wasm_bindgen::prelude::*;
 pub struct TriageSession {
     analysis: Analysis<'static>,
     differences: DifferenceCache,
+    matching_fields: MatchingFieldCache,
 }
 
 #[wasm_bindgen]
@@ -46,7 +49,9 @@ impl TriageSession {
         let analysis = analysis.map_err(|error| setup.failure(&error))?.into_owned();
         let mut differences = DifferenceCache::default();
         differences.revalidate(&analysis);
-        Ok(TriageSession { analysis, differences })
+        let mut matching_fields = MatchingFieldCache::default();
+        matching_fields.revalidate(&analysis, &setup.options.joins);
+        Ok(TriageSession { analysis, differences, matching_fields })
     }
 
     /// The source of `redrive.py`.
@@ -69,6 +74,7 @@ impl TriageSession {
     pub fn update(&mut self, setup: &TriageSetup) -> Result<(), Error> {
         self.analysis.update(&setup.options).map_err(|error| setup.failure(&error))?;
         self.differences.revalidate(&self.analysis);
+        self.matching_fields.revalidate(&self.analysis, &setup.options.joins);
         Ok(())
     }
 
@@ -81,6 +87,7 @@ impl TriageSession {
         to_js(&TriageScreen::new(
             &mut self.analysis,
             &mut self.differences,
+            &self.matching_fields,
             expanded.as_ref(),
             from_js(options)?,
         ))

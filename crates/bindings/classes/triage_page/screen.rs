@@ -3,6 +3,7 @@
 use super::copies::{self, CopySet};
 use super::differences::DifferenceCache;
 use super::doubt::{EvidenceDoubt, doubts};
+use super::matching_fields::{MatchingField, MatchingFieldCache};
 use super::message::MessageView;
 use super::{id, sentence};
 use report::Options;
@@ -95,6 +96,8 @@ pub(crate) struct TriageScreen {
     ledger: Option<String>,
     /// The sentence for each notice in the overview, followed by the alerts about held messages.
     notices: Vec<String>,
+    /// For the evidence files that match no message, the fields whose values they have.
+    matching_fields: Vec<MatchingField>,
     /// How the messages within each group differ. In a large export, null for a group that is not expanded.
     differences: Vec<Option<Vec<String>>>,
     /// The groups whose answer about the side effect is at odds with the evidence.
@@ -147,6 +150,7 @@ impl TriageScreen {
     pub(super) fn new(
         analysis: &mut Analysis<'_>,
         cache: &mut DifferenceCache,
+        matching_fields: &MatchingFieldCache,
         expanded: Option<&GroupFilter>,
         options: Options,
     ) -> Self {
@@ -198,6 +202,7 @@ impl TriageScreen {
             answer: stopped.map_or("redrive", |(gate, _)| gate.reason().code()),
             ledger: report::triage::ledger_summary(analysis, language),
             notices: notices.chain(report::triage::held_alerts(analysis, &options)).collect(),
+            matching_fields: matching_fields.offers(analysis),
             warnings: warnings(analysis, options),
             unreadable: unreadable.collect(),
             unreadable_count: analysis.unreadable().len(),

@@ -125,6 +125,14 @@ export type LedgerMatches = {
   matched: number;
 };
 
+/** A field that would match an evidence file if it were the operation ID. */
+export type MatchingField = {
+  file: string;
+  path: string;
+  /** Whether it is named as a key. Another field may get a new value in each publish. */
+  is_key: boolean;
+};
+
 /** Messages with the same values at the grouping paths. */
 export type MessageGroup = {
   /** One value per path; empty for the group of all remaining messages. */
@@ -371,6 +379,8 @@ export type TriageScreen = {
   ledger: string | null;
   /** The sentence for each notice in the overview, followed by the alerts about held messages. */
   notices: Array<string>;
+  /** For the evidence files that match no message, the fields whose values they have. */
+  matching_fields: Array<MatchingField>;
   /** How the messages within each group differ. In a large export, null for a group that is not expanded. */
   differences: Array<Array<string> | null>;
   /** The groups whose answer about the side effect is at odds with the evidence. */

@@ -1,6 +1,6 @@
 // What the analysis found besides the decisions: warnings, unreadable records and an agent's tool calls.
 import { html, nothing } from 'lit';
-import type { TriageNotice, TriageScreen } from '../../core/types/triage.ts';
+import type { MatchingField, TriageNotice, TriageScreen } from '../../core/types/triage.ts';
 import type { Context } from './context.ts';
 import { count, withCode } from './format.ts';
 import { ofKind } from './protocol.ts';
@@ -24,6 +24,22 @@ function expectButton({ words, session, focus }: Context, notice: TriageNotice |
   return html` <button class="link" @click=${record}>${label}</button>`;
 }
 
+/** The buttons that make a field the operation ID, so that the evidence file of a notice matches. */
+function fieldOffers({ words, session, focus }: Context, screen: TriageScreen, notice: TriageNotice | undefined): unknown {
+  if (notice?.code !== 'unmatched_join' && notice?.code !== 'unconfirmed_file') return nothing;
+  const fields = screen.matching_fields.filter(({ file }) => file === notice.subject);
+  if (fields.length === 0) return nothing;
+  const offer = ({ path, is_key }: MatchingField) => {
+    const choose = async () => {
+      session.set('operation', path);
+      await session.settled();
+      focus('[data-term=operation] input');
+    };
+    return html`<button @click=${choose}>${is_key ? words.useOperation(path) : words.useOperationIf(path)}</button>`;
+  };
+  return html`<div class="offers"><b>${words.findings.otherField(notice.subject)}</b>${fields.map(offer)}</div>`;
+}
+
 export function warningsPanel(context: Context, screen: TriageScreen): unknown {
   const { words, session } = context;
   const { findings } = words;
@@ -33,7 +49,8 @@ export function warningsPanel(context: Context, screen: TriageScreen): unknown {
     .map((term) => findings.missingFile(session.value(term)));
   const notices = screen.notices.flatMap((sentence, index) => {
     const notice = screen.overview.notices[index];
-    return askedNotices.includes(notice?.code ?? '') ? [] : html`${withCode(sentence)}${expectButton(context, notice)}`;
+    if (askedNotices.includes(notice?.code ?? '')) return [];
+    return html`${fieldOffers(context, screen, notice)}${withCode(sentence)}${expectButton(context, notice)}`;
   });
   const items = [
     ...missing,

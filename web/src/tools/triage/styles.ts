@@ -141,6 +141,15 @@ const triageStyles = css`
     border-inline-start: 4px solid var(--aside);
     border-radius: var(--radius-control);
   }
+  .offers {
+    display: grid;
+    gap: 0.4rem;
+    justify-items: start;
+    margin-block-end: 0.4rem;
+  }
+  .offers button {
+    text-align: start;
+  }
   .scrolls, .compact .groups {
     max-height: 15rem;
     overflow-y: auto;

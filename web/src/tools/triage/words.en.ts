@@ -207,6 +207,7 @@ export const words = {
     unreadable: (location: string) => `Skipped an unreadable record (${location}).`,
     missingFile: (file: string) => `The terms file refers to ${file}, which is not open. Add it before you redrive.`,
     more: (count: string) => `The JSON download lists ${count} more.`,
+    otherField: (file: string) => `${file} may list these messages by another field.`,
     expect: (name: string) => `Record that ${name} should match nothing`,
     expectSpelling: 'Record that they are different values',
     calls: 'Tool calls',

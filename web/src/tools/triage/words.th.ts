@@ -200,6 +200,7 @@ export const words: BenchText = {
     unreadable: (location) => `ข้ามรายการที่อ่านไม่ได้ (${location})`,
     missingFile: (file) => `ไฟล์ terms อ้างถึง ${file} ซึ่งยังไม่ได้เปิด ให้เพิ่มไฟล์นี้ก่อน redrive`,
     more: (count) => `ดูอีก ${count} รายการได้ในไฟล์ JSON`,
+    otherField: (file) => `ไฟล์ ${file} อาจระบุข้อความเหล่านี้ด้วยฟิลด์อื่น`,
     expect: (name) => `บันทึกว่า ${name} ไม่ควรตรงกับข้อความใดอยู่แล้ว`,
     expectSpelling: 'บันทึกว่าเป็นคนละค่ากัน',
     calls: 'การเรียก tool',

@@ -2,6 +2,7 @@
 
 use crate::error::{Error, ErrorKind, Location};
 use crate::evidence::join_file::{Table, TableRow};
+use crate::evidence::join_header::names_an_id;
 use crate::evidence::leaves::{beside_body, of_body};
 use crate::evidence::list_items::is_item_path;
 use crate::evidence::near_miss::{NearMisses, number_in};
@@ -145,7 +146,8 @@ impl Join {
         // One shared value, such as a currency, is a coincidence if another field has several.
         let has_several = found.values().any(|it| it.len() > 1);
         let mut found: Vec<_> = found.into_iter().filter(|(_, it)| !has_several || it.len() > 1).collect();
-        found.sort_by_index(|(_, values)| std::cmp::Reverse(values.len()));
+        // A report can have each message's amount as well as its ID.
+        found.sort_by_index(|(path, values)| (std::cmp::Reverse(values.len()), !names_an_id(path)));
         found.into_iter().map(|(path, _)| path).collect()
     }
 
