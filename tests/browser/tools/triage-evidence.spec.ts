@@ -196,6 +196,7 @@ test.describe('a file as people save it', () => {
     for (const [name, content, error] of cases) {
       await drop(page, { [name]: content });
       await expect(page.getByRole('alert')).toHaveText(error);
+      await button(page, `${words.files.remove} ${name}`).click();
       await expectReady(page, 2, 0);
     }
   });

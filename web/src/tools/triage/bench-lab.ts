@@ -11,7 +11,7 @@ import { tell } from '../../ui/lab.ts';
 import { controlBar } from '../../ui/shell/control-bar.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
 import { ToolShell } from '../../ui/shell/tool-shell.ts';
-import type { Context } from './context.ts';
+import type { Context, UnusedFile } from './context.ts';
 import { copiesPanel } from './copies-panel.ts';
 import { exportDrill, isDrillLink } from './drill.ts';
 import { pastedName, pastePanel } from './evidence-panel.ts';
@@ -22,7 +22,8 @@ import { count, withCode } from './format.ts';
 import { groupsPanel } from './groups-panel.ts';
 import { exportHelp, fileButton, inputPanel } from './input-panel.ts';
 import { LeaveWarning } from './leave-warning.ts';
-import { type Change, encode, type FileKind, type InputFile, MAX_MEGABYTES, type Output, ofKind } from './protocol.ts';
+import { problemAlert } from './problem-alert.ts';
+import { type Change, encode, type FileKind, type InputFile, type Output, ofKind } from './protocol.ts';
 import { authorTerms, resultPanel } from './result-panel.ts';
 import { Session } from './session.ts';
 import { otherSettings, settingsPanel } from './settings-panel.ts';
@@ -36,11 +37,12 @@ export class BenchLabElement extends ToolShell {
   @state() private redact = true;
   @state() private isDragging = false;
   @state() private isPastingReport = false;
+  /** The text of the pasted report, until it is added. */
+  @state() private reportText = '';
   /** The response to the last button pressed. */
   @state() private feedback: keyof BenchText['feedback'] | undefined;
 
   @query('.paste textarea') private textField!: HTMLTextAreaElement;
-  @query('.paste-report textarea') private reportField!: HTMLTextAreaElement;
   @query('[name=system]') private systemField!: HTMLSelectElement;
 
   #fileCount = 0;
@@ -136,12 +138,16 @@ export class BenchLabElement extends ToolShell {
     this.feedback = undefined;
     if (!(await session.change(change))) {
       await this.updateComplete;
-      this.renderRoot.querySelector('.card > .problem')?.scrollIntoView({ block: 'nearest' });
+      const isPasted = change.add?.[0]?.name === pastedName(session.state.inputs.files);
+      this.renderRoot
+        .querySelector(session.state.screen && !isPasted ? '.unused' : '.card > .problem')
+        ?.scrollIntoView({ block: 'nearest' });
       return false;
     }
     if (change.start) {
       this.systemField.value = '';
       this.isPastingReport = false;
+      this.reportText = '';
     }
     if (change.start === 'empty') this.textField.value = '';
     if (session.state.screen?.overview.total === 1 && !this.compact) await session.view({ group: 0, cause: null, page: 0, message: null });
@@ -159,22 +165,44 @@ export class BenchLabElement extends ToolShell {
 
   readonly #addFiles = (files: File[], kind?: FileKind): void => this.#add(files.map((content) => ({ name: content.name, content, kind })));
 
-  readonly #togglePaste = (): void => {
-    this.isPastingReport = !this.isPastingReport;
-    if (this.isPastingReport) void this.#focusOn('.paste-report textarea');
+  readonly #showPaste = (): void => {
+    this.isPastingReport = true;
+    void this.#focusOn('.paste-report textarea');
   };
+
+  readonly #togglePaste = (): void => {
+    if (this.isPastingReport) this.isPastingReport = false;
+    else this.#showPaste();
+  };
+
+  get #unusedFiles(): UnusedFile[] {
+    const session = this.#session;
+    const pasted = pastedName(session.state.inputs.files);
+    const files: UnusedFile[] = session.refusedFiles
+      .filter(({ name }) => name !== pasted)
+      .map((file) => ({ ...file, remove: () => session.removeRefusedFile(file.name) }));
+    const removeReport = () => {
+      this.reportText = '';
+      session.removeRefusedFile(pasted);
+    };
+    const wasRefused = session.refusedFiles.length > files.length;
+    // Its error is beside its text.
+    if (wasRefused || this.reportText.trim()) files.push({ name: pasted, problem: undefined, show: this.#showPaste, remove: removeReport });
+    return files;
+  }
 
   readonly #addPastedReport = async (): Promise<void> => {
     // A second press must not add the same report under another name.
     if (this.#isAddingReport) return;
     this.#isAddingReport = true;
-    const field = this.reportField;
     await this.#session.settled();
     const name = pastedName(this.#session.state.inputs.files);
-    const isAdded = await this.#open({ add: [{ id: String(++this.#fileCount), name, kind: 'evidence', content: encode(field.value) }] });
+    const isAdded = await this.#open({
+      add: [{ id: String(++this.#fileCount), name, kind: 'evidence', content: encode(this.reportText) }],
+    });
     this.#isAddingReport = false;
     if (!isAdded) return;
-    field.value = '';
+    this.reportText = '';
     this.isPastingReport = false;
     await this.#focusOn('.outcome-columns > :last-child select');
   };
@@ -214,6 +242,7 @@ export class BenchLabElement extends ToolShell {
     this.feedback = undefined;
     const missing = authorTerms.find((term) => !session.value(term));
     if (session.fieldError) this.#refuse('invalidField', '[aria-invalid=true]');
+    else if (this.#unusedFiles.length > 0) await this.#focusOn('.unused');
     else if (missing) this.#refuse(missing, `[name=${missing}]`);
     else if (!session.state.screen?.overview.ready) this.#refuse('nothingReady', '.questions button');
     else if (session.state.screen.overview.ready !== shown) this.feedback = 'resultChanged';
@@ -225,6 +254,7 @@ export class BenchLabElement extends ToolShell {
     await session.settled();
     const overview = session.state.screen?.overview;
     if (session.fieldError) this.#refuse('invalidField', '[aria-invalid=true]');
+    else if (this.#unusedFiles.length > 0) await this.#focusOn('.unused');
     else if (overview?.redrive) await this.#save({ kind: 'plan' }, 'redrive-plan.zip', 'application/zip');
     else if (overview?.ready) this.#refuse('needsApproval', '[name=who]');
     else this.#refuse('nothingReady', '.questions button');
@@ -235,7 +265,16 @@ export class BenchLabElement extends ToolShell {
     const { screen } = session.state;
     const words = benchTexts[this.language];
     const focus = (selector: string) => void this.#focusOn(selector);
-    const context: Context = { session, words, text: this.text, addFiles: this.#addFiles, save: this.#save, copy: this.#copy, focus };
+    const context: Context = {
+      session,
+      words,
+      text: this.text,
+      unusedFiles: this.#unusedFiles,
+      addFiles: this.#addFiles,
+      save: this.#save,
+      copy: this.#copy,
+      focus,
+    };
     const actions = {
       analyze: () => this.#add([{ name: '', content: encode(this.textField.value), kind: 'export' }]),
       sample: () => void this.#open({ start: 'sample' }),
@@ -243,7 +282,7 @@ export class BenchLabElement extends ToolShell {
     const rejected = session.problem && this.#offered.find(({ name }) => name === (session.problem?.file ?? ''));
     const feedback = screen
       ? nothing
-      : [this.#problem(words), this.#feedback(words), attachments(context), this.#bugReport(words, rejected)];
+      : [problemAlert(session.problem, words), this.#feedback(words), attachments(context), this.#bugReport(words, rejected)];
     const undo = { run: () => void session.undo(), isEnabled: session.canUndo };
     return html`<div class="tool ${this.compact ? 'compact' : ''} ${this.isDragging ? 'dragging' : ''}"
       @dragover=${this.#drag} @dragleave=${this.#drag} @drop=${this.#drag}>
@@ -293,9 +332,16 @@ export class BenchLabElement extends ToolShell {
       ${this.#bugReport(words, ofKind(session.state.inputs.files, 'export')[0])}
     </section>`;
     const actions = { approve: this.#approve, downloadPlan: this.#downloadPlan };
-    const problem = this.#problem(words);
-    const isPasteProblem = this.isPastingReport && session.problem?.file === pastedName(session.state.inputs.files);
-    const paste = { isOpen: this.isPastingReport, problem: isPasteProblem ? problem : nothing, add: this.#addPastedReport };
+    const refusedReport = session.refusedFiles.find(({ name }) => name === pastedName(session.state.inputs.files));
+    const paste = {
+      isOpen: this.isPastingReport,
+      text: this.reportText,
+      problem: problemAlert(refusedReport?.problem, words),
+      edit: (text: string) => {
+        this.reportText = text;
+      },
+      add: this.#addPastedReport,
+    };
     return html`<section class="triage" tabindex="-1" aria-label=${words.messages(count(screen.overview.total))}>
       ${pastePanel(context, paste)}
       ${this.#drill ? html`<p class="note">${words.drill.task}</p>` : nothing}
@@ -304,7 +350,7 @@ export class BenchLabElement extends ToolShell {
       ${warningsPanel(context, screen)}
       ${groupsPanel(context, screen)}
       ${copiesPanel(context, screen)}
-      ${resultPanel(context, screen, actions, [isPasteProblem ? nothing : problem, this.#feedback(words)])}
+      ${resultPanel(context, screen, actions, [problemAlert(session.problem, words), this.#feedback(words)])}
       ${this.collapsible(words.files.title, files)}
     </section>`;
   }
@@ -312,15 +358,6 @@ export class BenchLabElement extends ToolShell {
   #feedback(words: BenchText): TemplateResult {
     const sentence = this.isLoading ? this.text.chrome.loading : this.feedback && words.feedback[this.feedback];
     return html`<p class="feedback" role="status">${sentence ? withCode(sentence) : nothing}</p>`;
-  }
-
-  #problem(words: BenchText): unknown {
-    const { problem } = this.#session;
-    if (!problem) return nothing;
-    const sentence =
-      'message' in problem ? problem.message : problem.code === 'tooLarge' ? words.tooLarge(MAX_MEGABYTES) : words.problems[problem.code];
-    const location = problem.line ? words.location(problem.file ?? '', problem.line) : problem.file;
-    return html`<p class="problem" role="alert">${location ? html`<b>${location}:</b> ` : nothing}${withCode(sentence)}</p>`;
   }
 
   #progress(words: BenchText): TemplateResult {

@@ -16,16 +16,18 @@ export function pastedName(files: InputFile[]): string {
 
 interface PasteState {
   isOpen: boolean;
+  text: string;
   problem: unknown;
+  edit(text: string): void;
   add(): void;
 }
 
-/** It is hidden and not removed, so that closing it keeps the text. */
-export function pastePanel({ words: { evidence } }: Context, { isOpen, problem, add }: PasteState): TemplateResult {
+export function pastePanel({ words: { evidence } }: Context, { isOpen, text, problem, edit, add }: PasteState): TemplateResult {
   return html`<section class="card paste-report" aria-label=${evidence.paste} ?hidden=${!isOpen}>
     <label class="field">
       <b>${evidence.pasteLabel}</b>
-      <textarea rows="5" wrap="off" aria-describedby="report-hint" autocomplete="off" autocapitalize="off" spellcheck="false"></textarea>
+      <textarea rows="5" wrap="off" aria-describedby="report-hint" autocomplete="off" autocapitalize="off" spellcheck="false"
+        .value=${live(text)} @input=${(event: Event) => edit((event.target as HTMLTextAreaElement).value)}></textarea>
     </label>
     <p class="note" id="report-hint">${evidence.pasteHint}</p>
     <div class="buttons"><button class="primary" @click=${add}>${evidence.add}</button></div>

@@ -5,6 +5,7 @@ import type { TriageScreen } from '../../core/types/triage.ts';
 import type { Context } from './context.ts';
 import { count } from './format.ts';
 import { byCause, toneOf } from './outcomes.ts';
+import { unusedPanel } from './unused-panel.ts';
 
 export const authorTerms = ['who', 'source'] as const;
 
@@ -34,14 +35,18 @@ function openQuestions({ words, focus }: Context, { overview }: TriageScreen): u
 }
 
 /** How many messages are redriven, and how many held. */
-export const totalOf = ({ words }: Context, { overview: { total, redrive, ready } }: TriageScreen): string =>
-  words.result[ready > 0 ? 'ready' : 'decided'](count(redrive + ready), count(total - redrive - ready));
+export function totalOf({ words, unusedFiles }: Context, { overview: { total, redrive, ready } }: TriageScreen): string {
+  const [passing, held] = [count(redrive + ready), count(total - redrive - ready)];
+  if (unusedFiles.length > 0 && redrive + ready > 0) return words.result.waiting(passing, held);
+  return ready > 0 ? words.result.ready(passing, held) : words.result.decided(passing, held);
+}
 
 export function resultPanel(context: Context, screen: TriageScreen, actions: ResultActions, feedback: unknown): TemplateResult {
   const { session } = context;
   const words = context.words.result;
   const { redrive, ready, outcomes } = screen.overview;
   const isApproved = session.value('approved') === 'yes' && ready === 0;
+  const usesEveryFile = context.unusedFiles.length === 0;
   const hasOnlyExpired =
     redrive + ready === 0 && outcomes.some(({ cause }) => cause === 'expired') && !outcomes.some(({ cause }) => cause === 'unanswered');
   const authorField = (term: (typeof authorTerms)[number]) => html`<label class="field"><span>${words[term]}</span>
@@ -50,12 +55,13 @@ export function resultPanel(context: Context, screen: TriageScreen, actions: Res
   </label>`;
   return html`<section class="card result" aria-label=${context.words.groups.result}>
     ${openQuestions(context, screen)}
+    ${unusedPanel(context)}
     <div class="approval">
       <h3 aria-live="polite">${totalOf(context, screen)}</h3>
       ${authorTerms.map(authorField)}
-      <button class=${ready > 0 ? 'primary' : ''} @click=${isApproved ? () => session.set('approved', '') : actions.approve}>${isApproved ? words.withdraw : words.approve}</button>
+      <button data-action="approve" class=${ready > 0 && usesEveryFile ? 'primary' : ''} @click=${isApproved ? () => session.set('approved', '') : actions.approve}>${isApproved ? words.withdraw : words.approve}</button>
       <button @click=${() => context.copy({ kind: 'markdown' })}>${words.copyNote}</button>
-      <button class=${redrive > 0 ? 'primary' : ''} @click=${actions.downloadPlan}>${words.plan}</button>
+      <button class=${redrive > 0 && usesEveryFile ? 'primary' : ''} @click=${actions.downloadPlan}>${words.plan}</button>
     </div>
     ${bar(screen)}
     ${screen.doubts.length > 0 ? html`<p class="warning">${context.words.doubts.summary(count(screen.doubts.length))}</p>` : nothing}

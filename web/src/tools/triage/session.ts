@@ -17,6 +17,7 @@ import {
   type State,
   type Systems,
 } from './protocol.ts';
+import { type RefusedFile, RefusedFiles } from './refused-files.ts';
 
 export type Selector = TermEdit['selector'];
 
@@ -52,6 +53,7 @@ export class Session {
   readonly #host: Host;
   readonly #history: Inputs[] = [];
   readonly #drafts = new Map<string, Draft>();
+  readonly #refused = new RefusedFiles();
   readonly #tasks = new Set<unknown>();
   #queue: Promise<unknown> = Promise.resolve();
   #client: Remote<TriageWorker, Progress> | undefined;
@@ -82,6 +84,16 @@ export class Session {
   /** The error of a field whose value was rejected, so that the result does not reflect it. */
   get fieldError(): string | undefined {
     return [...this.#drafts.values()].find(({ error }) => error)?.error;
+  }
+
+  /** The files that could not be added to the open export, and that the user has neither added since nor removed. */
+  get refusedFiles(): RefusedFile[] {
+    return this.#refused.of(exportsKey(this.state));
+  }
+
+  removeRefusedFile(name: string): void {
+    this.#refused.remove(exportsKey(this.state), name);
+    this.#host.changed();
   }
 
   draft(term: string, selector: Selector = null): Draft | undefined {
@@ -120,10 +132,14 @@ export class Session {
   change(change: Change): Promise<boolean | undefined> {
     return this.#enqueue(async (client) => {
       const changesFiles = Boolean(change.start ?? change.add ?? change.remove);
-      this.problem = await this.#show(client, changesFiles ? { expanded: null } : {}, change);
-      if (!this.problem && changesFiles) this.#drafts.clear();
-      if (!this.problem && change.start) this.markSaved();
-      return !this.problem;
+      const problem = await this.#show(client, changesFiles ? { expanded: null } : {}, change);
+      if (change.add && this.state.screen) {
+        this.#refused.record(exportsKey(this.state), change.add, problem);
+        this.problem = undefined;
+      } else this.problem = problem;
+      if (!problem && changesFiles) this.#drafts.clear();
+      if (!problem && change.start) this.markSaved();
+      return !problem;
     });
   }
 

@@ -384,6 +384,9 @@ const triageStyles = css`
   .approval .field {
     flex: 1 1 9.5rem;
   }
+  .unused li {
+    margin-block-start: 0.3rem;
+  }
   /* The columns are equal, so that a long label cannot lengthen its bar. */
   .totals {
     display: grid;

@@ -179,6 +179,7 @@ export const words = {
   },
   result: {
     ready: (redrive: string, hold: string) => `${redrive} ready to approve, hold ${hold}`,
+    waiting: (redrive: string, hold: string) => `${redrive} waiting for a file, hold ${hold}`,
     decided: (redrive: string, hold: string) => `Redrive ${redrive}, hold ${hold}`,
     questions: 'Open questions',
     who: 'Approver (required)',
@@ -189,6 +190,10 @@ export const words = {
     plan: 'Download redrive plan',
     expired:
       'Ages are measured at the current time. To review a past incident, enter its time under “Evaluate as of”, in the form 2026-03-14T12:00:00Z.',
+  },
+  unused: {
+    title: 'The result does not use these files. Nothing can be approved until each is added or removed.',
+    show: 'Show',
   },
   feedback: {
     who: 'Enter the name of the approver.',

@@ -173,6 +173,7 @@ export const words: BenchText = {
   },
   result: {
     ready: (redrive, hold) => `รออนุมัติ ${redrive}, hold ${hold}`,
+    waiting: (redrive, hold) => `รอไฟล์ ${redrive}, hold ${hold}`,
     decided: (redrive, hold) => `Redrive ${redrive}, hold ${hold}`,
     questions: 'คำถามที่ยังไม่ได้ตอบ',
     who: 'ผู้อนุมัติ (จำเป็น)',
@@ -182,6 +183,10 @@ export const words: BenchText = {
     copyNote: 'คัดลอกบันทึก incident',
     plan: 'ดาวน์โหลดแผน redrive',
     expired: 'อายุข้อความนับถึงเวลาปัจจุบัน หากต้องการทบทวน incident ในอดีต ให้กรอกเวลาที่ช่อง “ประเมิน ณ เวลา” ในรูปแบบ 2026-03-14T12:00:00Z',
+  },
+  unused: {
+    title: 'ผลลัพธ์ยังไม่ได้ใช้ไฟล์เหล่านี้ จึงอนุมัติไม่ได้จนกว่าจะเพิ่มหรือลบให้ครบทุกไฟล์',
+    show: 'แสดง',
   },
   feedback: {
     who: 'กรอกชื่อผู้อนุมัติ',
