@@ -9,6 +9,7 @@ from brokers import SqsQueues
 from operator_shell import ROOT
 
 ANSWERS = ROOT / "tests/stored/answers"
+RABBITMQ_ANSWERS = ANSWERS / "9/redrive-quotes-dlq"
 PLANS = ROOT / "tests/stored/plan"
 
 

@@ -12,7 +12,7 @@ from disturbance import hide
 from envelopes import unwrap
 from publishes import ONE_OPERATION, PUBLISHED_TWICE, SETS, consume, questions, stamped
 from sqs_gateway import gateway_to, lagging_at
-from stored import ANSWERS, restore_queues
+from stored import ANSWERS, RABBITMQ_ANSWERS, restore_queues
 from test_copy_traces import ID, invocation
 from test_guided import APPROVE, AUTHOR, FIXED, NO_EFFECT, PROCESSED, REST, RESUME, fail, folder_of
 from test_guided_accounts import run
@@ -214,7 +214,7 @@ def consume_ids(sqs, *queues):
 
 
 def test_the_table_has_every_stored_folder():
-    stored = {str(path.relative_to(ANSWERS)) for path in ANSWERS.glob("*/redrive-*")}
+    stored = {str(path.relative_to(ANSWERS)) for path in ANSWERS.glob("*/redrive-*") if path != RABBITMQ_ANSWERS}
     assert stored == {f"{sample.version}/redrive-{name}-dlq" for name, sample in SAMPLES.items()}
 
 

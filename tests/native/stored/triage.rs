@@ -84,6 +84,7 @@ fn samples() -> Vec<Sample> {
         },
         round(7, "cafe-dlq-0d8bd2adb2cd1e8d", 1, &[SENT, Redrive, SENT]),
         round(7, "deli-dlq-dc18f1749308f118", 1, &[SENT, Redrive, Redrive]),
+        round(9, "quotes-dlq-5b265e9623e1d8be", 1, &[SENT, Redrive, Redrive]),
     ]
 }
 
