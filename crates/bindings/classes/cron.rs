@@ -107,6 +107,11 @@ impl CronAnalyzer {
         self.analysis.has_problems()
     }
 
+    /// Whether a file was not checked in full, as when it has a doubt.
+    pub fn is_incomplete(&self) -> bool {
+        !self.analysis.outcome().unchecked.is_empty()
+    }
+
     /// Returns the translated text of the analysis.
     ///
     /// # Errors

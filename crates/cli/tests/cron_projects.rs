@@ -45,7 +45,7 @@ fn every_case_gives_its_expected_result() {
         ("empty-variable", "crontab", 0, "warning[empty_value]"),
         ("empty-variable", "crontab --debian", 1, "error["),
         ("id-list", "serverless.yml", 0, "No issues found"),
-        ("tz-fails", "crontab", 0, "note[cron_zone]"),
+        ("tz-fails", "crontab --cronie", 0, "note[cron_zone]"),
         ("tz-fails", "crontab --debian", 1, "warning[cron_zone]"),
         ("workflow-glob", "ci.yml nightly.yml", 0, "17 3 * * *  Nightly"),
         ("workflow-glob", ".", 0, "17 3 * * *  Nightly"),

@@ -31,9 +31,28 @@ test('a monthly job beside another leaves the load limit unchecked in other week
   await opened();
   await enter(page, '0 2 1 * * bill\n0 2 * * * backup');
   await expect(diagnostics(page)).toHaveText([/Warning.*one week only/s]);
-  await expect(page.getByText(words.status.otherWeeks).first()).toBeVisible();
+  await expect(page.getByText(words.status.incomplete).first()).toBeVisible();
   await enter(page, '0 2 1 * * bill');
   await expect(page.getByText(words.diagnostics.none)).toBeVisible();
+});
+
+test('CRON_TZ leaves the check incomplete until the cron is selected', async ({ page, opened }) => {
+  await opened();
+  await enter(page, 'CRON_TZ=UTC\n0 2 * * * /opt/shop/backup\n');
+  await expect(diagnostics(page)).toHaveText([/Warning.*Select the cron that runs this file/s]);
+  await expect(status(page)).toContainText(words.status.incomplete);
+  await page.getByLabel(words.options.cron).selectOption('cronie');
+  await expect(diagnostics(page)).toHaveText([/Note/]);
+  await expect(status(page)).toHaveText(/09:00 \(Asia\/Bangkok\)\.$/);
+  await page.getByLabel(words.options.cron).selectOption('debian');
+  await expect(status(page)).toContainText('02:00 (Asia/Bangkok)');
+});
+
+test('no diagnostic names a flag of the CLI', async ({ page, opened }) => {
+  await opened();
+  await enter(page, 'CRON_TZ=UTC\n0 2 1 * * /opt/bill\n0 2 * * * root /opt/backup\n');
+  await expect(diagnostics(page)).toHaveCount(3);
+  await expect(page.locator('.diagnostics')).not.toContainText('--');
 });
 
 test('a single schedule is explained, with its system and next runs and no false alarm', async ({ page, opened }) => {

@@ -43,6 +43,9 @@ const LOOKAHEAD_SECONDS: i64 = 400 * DAY_SECONDS;
 /// # Errors
 /// When all inputs are blank, one is too large, or an option is invalid. A mistake within a file is a [`Diagnostic`].
 pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -> Result<Analysis, Error> {
+    if options.debian && options.cronie {
+        return Err(Refusal::TwoCrons.into());
+    }
     let zone = options.zone.as_deref().unwrap_or("UTC");
     let first_day = first_day(options, zone, zones)?;
     let system = options.system.as_deref().map(supported_system).transpose()?;

@@ -29,6 +29,8 @@ pub struct Options {
     pub has_user: bool,
     /// Whether Debian's cron runs the file. Unlike cronie, it ignores `CRON_TZ`.
     pub debian: bool,
+    /// Whether cronie runs the file. With neither this nor `debian`, `CRON_TZ` is applied but leaves the check incomplete.
+    pub cronie: bool,
     /// Whether the text was typed rather than saved, so that it needs no final newline.
     pub typed: bool,
     /// The highest acceptable load, from 1. Default: no limit, or 1 when jobs are moved.
@@ -53,7 +55,13 @@ pub struct Options {
 
 impl Options {
     pub(crate) fn cron(&self) -> Option<Cron> {
-        self.debian.then_some(Cron::Debian)
+        if self.debian {
+            Some(Cron::Debian)
+        } else if self.cronie {
+            Some(Cron::Cronie)
+        } else {
+            None
+        }
     }
 }
 

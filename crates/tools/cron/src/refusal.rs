@@ -19,6 +19,8 @@ pub enum Refusal {
     Empty,
     /// The selected scheduler is not supported.
     UnknownSystem,
+    /// Both Debian's cron and cronie are selected.
+    TwoCrons,
     /// The machine's time zone is unknown.
     UnknownZone,
     /// A zone has no offsets, more than 1,000, an offset of more than a day, or offsets that are not in time order.
@@ -51,6 +53,7 @@ impl Refusal {
         Refusal::Utf16WithoutBom,
         Refusal::Empty,
         Refusal::UnknownSystem,
+        Refusal::TwoCrons,
         Refusal::UnknownZone,
         Refusal::BadZone,
         Refusal::InvalidDate,
@@ -72,6 +75,7 @@ impl Refusal {
             Refusal::Utf16WithoutBom => "utf16_without_bom",
             Refusal::Empty => "empty",
             Refusal::UnknownSystem => "unknown_system",
+            Refusal::TwoCrons => "two_crons",
             Refusal::UnknownZone => "unknown_zone",
             Refusal::BadZone => "bad_zone",
             Refusal::InvalidDate => "invalid_date",

@@ -174,6 +174,8 @@ export type CronOptions = {
   has_user: boolean;
   /** Whether Debian's cron runs the file. Unlike cronie, it ignores `CRON_TZ`. */
   debian: boolean;
+  /** Whether cronie runs the file. With neither this nor `debian`, `CRON_TZ` is applied but leaves the check incomplete. */
+  cronie: boolean;
   /** Whether the text was typed rather than saved, so that it needs no final newline. */
   typed: boolean;
   /** The highest acceptable load, from 1. Default: no limit, or 1 when jobs are moved. */
@@ -340,6 +342,7 @@ export type Refusal =
   | 'utf16_without_bom'
   | 'empty'
   | 'unknown_system'
+  | 'two_crons'
   | 'unknown_zone'
   | 'bad_zone'
   | 'invalid_date'

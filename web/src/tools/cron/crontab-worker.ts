@@ -22,6 +22,7 @@ export interface FileContents {
 /** All that the page shows after an action. */
 export interface Snapshot {
   analysis: CronAnalysis;
+  isIncomplete: boolean;
   messages: Record<Language, CronMessages>;
   contents: FileContents[];
 }
@@ -35,6 +36,7 @@ function snapshot(inputs: Source[], options: CronOptions): Snapshot | Failure {
     latest = analyzer;
     return {
       analysis: analyzer.result(),
+      isIncomplete: analyzer.is_incomplete(),
       messages: { en: analyzer.messages('en'), th: analyzer.messages('th') },
       contents: inputs.map(({ content }, file) => ({
         decoded: decode_utf16(content),

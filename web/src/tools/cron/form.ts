@@ -1,4 +1,5 @@
 // Everything that the user has entered, and its conversion to the core's options.
+import type { Cron } from '../../core/types/cron.ts';
 import { type CronOptions, parseCount } from './cron-options.ts';
 import { sample, sampleJobs, sampleMinutes } from './examples.ts';
 
@@ -26,7 +27,8 @@ export interface Form {
   zone: string;
   system: string | null;
   hasUser: boolean;
-  debian: boolean;
+  /** The cron that runs a crontab; null until the user says. */
+  cron: Cron | null;
   /** A date in the selected week; null for the current week. */
   week: string | null;
   /** The selected weekday; null for that of the peak. */
@@ -63,7 +65,7 @@ export const initialForm = (zone: string): Form => ({
   zone,
   system: null,
   hasUser: false,
-  debian: false,
+  cron: null,
   maxLoad: '1',
   maxShift: '90',
   reorder: false,
@@ -77,7 +79,7 @@ export function jobSettings({ isSample, jobs }: Form): ReadonlyMap<string, JobFo
 }
 
 export function toOptions(form: Form): CronOptions {
-  const { zone, system, debian, week, day, reorder, spread } = form;
+  const { zone, system, cron, week, day, reorder, spread } = form;
   const settings = [...jobSettings(form)].map(([job, { minutes, weight, pinned, after }]) => ({
     job,
     minutes: parseCount(minutes),
@@ -88,11 +90,12 @@ export function toOptions(form: Form): CronOptions {
   return {
     zone,
     system,
-    debian,
     week,
     day,
     reorder,
     spread,
+    debian: cron === 'debian',
+    cronie: cron === 'cronie',
     has_user: form.hasUser,
     typed: form.sources.every(({ name }) => name === ''),
     max_load: parseCount(form.maxLoad),

@@ -1,6 +1,7 @@
 // The supported formats, and the options for reading the input.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
+import type { Cron } from '../../core/types/cron.ts';
 import { checkbox } from '../../ui/controls.ts';
 import { exportCommands, expression, formats } from './examples.ts';
 import { type Choice, selectField } from './fields.ts';
@@ -36,10 +37,11 @@ export function optionsPanel(editor: Editor, isCrontab: boolean, showExample: (t
   const words = editor.words.options;
   const examples = [{ name: words.expression, example: expression }, ...formats];
   const systems: Choice[] = [['', words.detect], ...formats.map(({ system, name }): Choice => [system, name])];
-  const crontabOptions = html`<div>
-    ${checkbox(words.hasUser, form.hasUser, (hasUser) => change({ hasUser }))}
-    ${checkbox(words.debian, form.debian, (debian) => change({ debian }))}
-  </div>`;
+  const crons: Choice[] = [['', words.unknownCron], ...Object.entries(words.crons)];
+  const crontabOptions = html`<div class="fields">
+      ${selectField(words.cron, crons, form.cron ?? '', (cron) => change({ cron: (cron as Cron | '') || null }))}
+    </div>
+    ${checkbox(words.hasUser, form.hasUser, (hasUser) => change({ hasUser }))}`;
   return html`<section class="card options" aria-label=${words.title}>
     <p class="note" id="formats">${words.formats}</p>
     <div class="buttons examples" role="group" aria-labelledby="formats">
@@ -49,7 +51,7 @@ export function optionsPanel(editor: Editor, isCrontab: boolean, showExample: (t
       ${guard([form.zone, words], () => selectField(words.zone, zoneChoices(form.zone), form.zone, (zone) => change({ zone })))}
       ${selectField(words.system, systems, form.system ?? '', (system) => change({ system: system || null }))}
     </div>
-    ${isCrontab || form.hasUser || form.debian ? crontabOptions : nothing}
+    ${isCrontab || form.hasUser || form.cron ? crontabOptions : nothing}
     <p class="note">${words.commands} ${exportCommands.map((command) => html`<code>${command}</code> `)}</p>
   </section>`;
 }

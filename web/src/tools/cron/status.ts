@@ -7,19 +7,18 @@ import { hasChart, hasMissingDependency, jobName, loadLimit, optionErrors, type 
 
 /** `obstacle` is what stopped the latest manual move. */
 export function status(view: View, preview: Preview | undefined, obstacle: Obstacle | null): Announcement {
-  const { analysis, words, format } = view;
+  const { analysis, isIncomplete, words, format } = view;
   const errors = groupedDiagnostics(view).filter(({ severity }) => severity === 'error').length;
   const rejected = optionErrors(view, ['no_order', 'order_out_of_reach']);
   const orphan = analysis.jobs.find((job) => hasMissingDependency(analysis, job));
   if (orphan) rejected.push(words.jobs.missingDependency(jobName(analysis, orphan.key)));
   const minutesOver = preview?.held.above ?? (analysis.proposal ?? analysis).week.above;
-  const isIncomplete = analysis.files.some(({ diagnostics }) => diagnostics.some(({ code }) => code === 'other_weeks'));
   const sentences = [
     obstacle && words.obstacles[obstacle],
     errors > 0 && words.summary.errors(format.count(errors)),
     ...rejected,
     ...result(view, preview, minutesOver),
-    isIncomplete && words.status.otherWeeks,
+    isIncomplete && errors === 0 && words.status.incomplete,
   ];
   const isBad = errors > 0 || rejected.length > 0 || minutesOver > 0;
   const tone = isBad ? 'held' : hasChart(analysis) && !isIncomplete ? 'good' : '';

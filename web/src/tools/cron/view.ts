@@ -16,6 +16,7 @@ export interface Editor {
 
 export interface View extends Editor {
   analysis: CronAnalysis;
+  isIncomplete: boolean;
   messages: CronMessages;
   contents: FileContents[];
   format: Formatter;

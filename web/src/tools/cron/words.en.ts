@@ -1,5 +1,5 @@
 // The cron analyzer's English text. Descriptions, diagnostics and errors come from the report crate.
-import type { Obstacle } from '../../core/types/cron.ts';
+import type { Cron, Obstacle } from '../../core/types/cron.ts';
 import { counted } from '../../ui/text/counted.ts';
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
@@ -29,8 +29,10 @@ export const words = {
     zone: 'Server time zone',
     system: 'Format',
     detect: 'Detect automatically',
-    hasUser: 'System crontab (includes a user field)',
-    debian: 'Debian or Ubuntu cron (ignores CRON_TZ)',
+    hasUser: 'System crontab (has a user column)',
+    cron: 'Cron that runs the file',
+    unknownCron: 'Not selected',
+    crons: { debian: 'Debian or Ubuntu cron', cronie: 'cronie (Red Hat, Fedora, SUSE, Arch)' } satisfies Record<Cron, string>,
   },
   diagnostics: {
     title: 'Diagnostics',
@@ -70,7 +72,7 @@ export const words = {
     peak: (when: string, jobs: string, load: string) => `Peak on ${when}: ${counted(jobs, 'job')} running, load ${load}.`,
     overLimit: (minutes: string, limit: string) => `Over the limit of ${limit} for ${counted(minutes, 'minute')} this week.`,
     withinLimit: (limit: string) => `Within the limit of ${limit} all week.`,
-    otherWeeks: 'Other weeks can differ and were not checked.',
+    incomplete: 'The check is incomplete: see the warnings.',
     moved: (time: string, load: string, before: string) => `Peak load is now ${load} at ${time} (was ${before}).`,
     reordered: (first: string, second: string) => `${second} no longer starts after ${first} finishes.`,
     searching: 'Searching for the smallest shifts…',

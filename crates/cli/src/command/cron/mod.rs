@@ -35,6 +35,7 @@ fn flags() -> Vec<clap::Arg> {
         flag::switch("strict").help_heading("schedule"),
         flag::switch("user").help_heading("schedule"),
         flag::switch("debian").help_heading("schedule"),
+        flag::switch("cronie").help_heading("schedule"),
         flag::switch("typed").help_heading("schedule"),
         flag::value("zone", "NAME").help_heading("schedule"),
         flag::value("week", "DATE").help_heading("schedule"),
@@ -82,6 +83,7 @@ fn options(arguments: &Arguments, context: &Context<'_>) -> Result<Options, Erro
     options.system = arguments.get("system").map(str::to_owned);
     options.has_user = arguments.has("user");
     options.debian = arguments.has("debian");
+    options.cronie = arguments.has("cronie");
     options.typed = arguments.has("typed");
     options.max_load = arguments.number("bound", 0..=u32::MAX)?;
     options.max_shift = arguments.number("max-shift", 0..=u32::MAX)?;

@@ -51,7 +51,7 @@ pub struct Diagnostic {
     pub(crate) depends_on_scheduler: bool,
     /// It rests on a guess, so it makes a check incomplete, and fails only a strict one.
     #[serde(skip)]
-    pub(crate) is_doubt: bool,
+    pub is_doubt: bool,
     /// The input may well be meant, so this warning fails no check.
     #[serde(skip)]
     is_advisory: bool,

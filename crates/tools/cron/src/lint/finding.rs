@@ -206,8 +206,9 @@ impl Crontab {
         let mut diagnostics = Vec::new();
         for Finding { code, mut lines } in self.findings() {
             let severity = match code {
-                FindingCode::CronZone if self.cron != Some(Cron::Debian) => Severity::Note,
-                FindingCode::Dash | FindingCode::LongCommand if self.cron == Some(Cron::Cronie) => {
+                FindingCode::CronZone | FindingCode::Dash | FindingCode::LongCommand
+                    if self.cron == Some(Cron::Cronie) =>
+                {
                     Severity::Note
                 }
                 FindingCode::WideText
@@ -257,6 +258,9 @@ impl Crontab {
 
     /// Makes a finding's diagnostic a doubt, unless the file establishes its facts.
     fn doubt_if_guessed(&self, code: FindingCode, diagnostic: Diagnostic) -> Diagnostic {
+        if code == FindingCode::CronZone && self.cron.is_none() {
+            return diagnostic.doubt();
+        }
         if code == FindingCode::RemarkInValue && self.has_quoted_value(diagnostic.line) {
             return diagnostic.doubt();
         }

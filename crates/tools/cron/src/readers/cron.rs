@@ -47,9 +47,11 @@ pub(super) fn read(text: &str, options: &ReadOptions, out: &mut Output) {
         }
         if let Some(name) = empty_variable(line.as_bytes()).filter(|_| options.cron != Some(Cron::Debian)) {
             zone = zone.filter(|_| name != b"CRON_TZ");
-            let mut warning = Diagnostic::invalid(Field::Variable, FieldErrorCode::EmptyValue, line.trim());
-            warning.severity = Severity::Warning;
-            out.report(offset + line.len() - line.trim_start().len(), warning);
+            let mut diagnostic =
+                Diagnostic::invalid(Field::Variable, FieldErrorCode::EmptyValue, line.trim());
+            diagnostic.severity =
+                if options.cron == Some(Cron::Cronie) { Severity::Note } else { Severity::Warning };
+            out.report(offset + line.len() - line.trim_start().len(), diagnostic);
             continue;
         }
         match Entry::read(text.as_bytes(), span, number, layout) {

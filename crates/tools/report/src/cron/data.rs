@@ -1,7 +1,8 @@
 //! The reports for programs: JSON and CSV.
 
+use super::diagnostics::diagnostic_with_flags;
 use super::summary::{Summary, first_day, instant};
-use super::{MESSAGES, description, diagnostic};
+use super::{MESSAGES, description};
 use crate::{CsvWriter, Options};
 use cron::{ClockChange, Diagnostic, Error, Job, Pair, Spread, System, WeekView};
 use serde::Serialize;
@@ -80,7 +81,7 @@ fn diagnostic_report(exact: &Diagnostic, options: Options) -> DiagnosticReport {
     for value in shown.arguments.values_mut() {
         *value = options.redacted(value).into_owned();
     }
-    DiagnosticReport { message: diagnostic(&shown, options.language), diagnostic: shown }
+    DiagnosticReport { message: diagnostic_with_flags(&shown, options.language), diagnostic: shown }
 }
 
 fn job_reports(summary: &Summary) -> Vec<JobReport> {

@@ -13,7 +13,7 @@ static SYSTEMD: Catalog = Catalog::new(
     include_str!("../../messages/cron-systemd.th.json"),
 );
 
-/// The sentence for a diagnostic. It quotes the user's text, so escape it for the output format.
+/// The sentence for a diagnostic, which names no flag. It quotes the user's text, so escape it for the output format.
 pub fn diagnostic(diagnostic: &Diagnostic, language: Language) -> String {
     let translate = |(&name, value): (&&'static str, &String)| match name {
         "field" | "system" => (name, label(name, value, language)),
@@ -29,6 +29,7 @@ pub fn diagnostic(diagnostic: &Diagnostic, language: Language) -> String {
         "no_user" if diagnostic.arguments.contains_key("user") => {
             MESSAGES.format(language, "user_or_program", &arguments)
         }
+        "cron_zone" if diagnostic.is_doubt => MESSAGES.format(language, "unknown_cron", &arguments),
         code if diagnostic.arguments.contains_key("source") => {
             MESSAGES.format(language, &format!("chart.{code}"), &arguments)
         }
@@ -38,6 +39,19 @@ pub fn diagnostic(diagnostic: &Diagnostic, language: Language) -> String {
         Some(fix) => MESSAGES.format(language, "suggestion", &[("message", &message), ("fix", fix)]),
         None => message,
     }
+}
+
+/// The sentence for a diagnostic in a report, which also names the flag that it calls for.
+pub(super) fn diagnostic_with_flags(shown: &Diagnostic, language: Language) -> String {
+    let message = diagnostic(shown, language);
+    let key = match shown.code {
+        "user_column" => "flags.user",
+        "no_user" if !shown.is_doubt => "flags.user",
+        "cron_zone" if shown.is_doubt => "flags.cron",
+        "other_weeks" => "flags.week",
+        _ => return message,
+    };
+    MESSAGES.format(language, key, &[("message", &message)])
 }
 
 /// The display name of a scheduler.

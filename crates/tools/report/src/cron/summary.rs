@@ -1,6 +1,7 @@
 //! The statements that the reports for people share, before layout.
 
-use super::{MESSAGES, diagnostic, error, fix, system_name};
+use super::diagnostics::diagnostic_with_flags;
+use super::{MESSAGES, error, fix, system_name};
 use crate::{Language, Options, printable};
 use cron::{Analysis, Date, Diagnostic, Job, Pair, Reason, RunTime, Severity};
 use jiff::{Timestamp, civil::DateTime, tz::Offset};
@@ -153,7 +154,7 @@ impl<'a> Summary<'a> {
         for value in shown.arguments.values_mut() {
             *value = self.options.display(value);
         }
-        diagnostic(&shown, self.options.language)
+        diagnostic_with_flags(&shown, self.options.language)
     }
 
     fn about(&self, text: String, jobs: impl Iterator<Item = (u32, String)>) -> Statement<'a> {
