@@ -10,6 +10,7 @@ mod cron_charts;
 mod cron_chart_rendering;
 mod cron_doubts;
 mod cron_implementations;
+mod cron_late_starts;
 mod cron_mistakes;
 mod cron_other_weeks;
 mod cron_projects;

@@ -48,6 +48,17 @@ test('CRON_TZ leaves the check incomplete until the cron is selected', async ({ 
   await expect(status(page)).toContainText('02:00 (Asia/Bangkok)');
 });
 
+test('a start that waits for the previous run leaves the load limit unchecked', async ({ page, opened }) => {
+  await opened();
+  await enter(page, '[Timer]\nOnCalendar=hourly\n');
+  await setting(page, 2, words.jobs.duration).fill('70');
+  await expect(diagnostics(page)).toHaveText([/Warning.*DeferReactivation=yes/s]);
+  await expect(status(page)).toContainText(words.status.incomplete);
+  await enter(page, '[Timer]\nOnCalendar=hourly\nDeferReactivation=yes\n');
+  await expect(setting(page, 2, words.jobs.duration)).toHaveValue('70');
+  await expect(page.getByText(words.diagnostics.none)).toBeVisible();
+});
+
 test('no diagnostic names a flag of the CLI', async ({ page, opened }) => {
   await opened();
   await enter(page, 'CRON_TZ=UTC\n0 2 1 * * /opt/bill\n0 2 * * * root /opt/backup\n');

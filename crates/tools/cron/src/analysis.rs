@@ -1,5 +1,6 @@
 //! The result of an analysis.
 
+use crate::lint::late_starts::LateStarts;
 use crate::project::Project;
 use crate::reschedule::hand::Shift;
 use crate::reschedule::plan::Plan;
@@ -149,6 +150,8 @@ pub struct Proposal {
     /// Each input, rewritten.
     #[serde(skip)]
     pub files: Vec<Vec<u8>>,
+    #[serde(skip)]
+    pub(crate) late_starts: LateStarts,
 }
 
 impl Analysis {

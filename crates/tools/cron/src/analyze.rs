@@ -1,5 +1,6 @@
 //! The entry point: reads the inputs, computes their week and proposes moves.
 
+use crate::lint::late_starts::{find_late_starts, report_late_starts};
 use crate::lint::other_weeks::report_other_weeks;
 use crate::lint::verdict::may_suit_another_scheduler;
 use crate::load::date::{DAY, civil_date, monday};
@@ -93,6 +94,12 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
     });
     if !options.lenient && !option_errors.is_empty() {
         return Err(option_errors.swap_remove(0));
+    }
+    if plan.max_load.is_some() {
+        let mut late_starts = find_late_starts(&week);
+        // A move can bring two schedules of one job closer together.
+        late_starts.extend(proposal.iter().flat_map(|it| &it.late_starts));
+        report_late_starts(&late_starts, &mut files);
     }
     Ok(Analysis {
         zone: zone.to_owned(),
@@ -343,5 +350,11 @@ fn propose(
     spread.is_proven &= spread.after == view.peak.load;
     spread.after = view.peak.load;
     spread.is_reached = view.above == 0;
-    Ok(Some(Proposal { spread, week: view, lanes: after.lanes(lane_keys), files }))
+    Ok(Some(Proposal {
+        spread,
+        week: view,
+        lanes: after.lanes(lane_keys),
+        files,
+        late_starts: find_late_starts(&after),
+    }))
 }

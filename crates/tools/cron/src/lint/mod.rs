@@ -7,6 +7,7 @@ pub(crate) mod invisible;
 pub(crate) mod look_alike;
 pub(crate) mod user_column;
 pub(crate) mod autofix;
+pub(crate) mod late_starts;
 pub(crate) mod other_weeks;
 pub(crate) mod verdict;
 pub(crate) mod outcome;

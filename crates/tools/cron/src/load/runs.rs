@@ -14,6 +14,13 @@ impl Policy {
             && self.not_before.is_none_or(|first| first <= second)
             && self.not_after.is_none_or(|last| second <= last)
     }
+
+    /// Whether a missed start may still happen if the previous run ends this many minutes after it.
+    fn may_start_late(self, minutes: i64) -> bool {
+        // Durations are whole minutes, so the run may end early in its last one.
+        let seconds = (minutes - 1).unsigned_abs() * 60;
+        self.starting_deadline_seconds.is_none_or(|deadline| seconds < deadline)
+    }
 }
 
 /// The UTC minutes in which a start is due, in order.
@@ -73,6 +80,8 @@ pub(crate) struct Runs {
     pub(crate) count: u32,
     pub(crate) skipped: u32,
     pub(crate) replaced: u32,
+    /// Whether the scheduler may make up a skipped start when the previous run ends. That run is not in `started`.
+    pub(crate) may_start_late: bool,
 }
 
 impl Runs {
@@ -123,6 +132,7 @@ impl Runs {
                 runs.count += per_minute - skipped;
                 runs.skipped += skipped;
                 runs.replaced += replaced;
+                runs.may_start_late |= skipped > 0 && slot.entry.policy.may_start_late(busy_until - start);
             }
         }
         runs

@@ -25,6 +25,8 @@ pub(crate) struct Policy {
     /// A template may never render the job, so its settings may be meant for another scheduler.
     pub(crate) may_be_unused: bool,
     pub(crate) concurrency: ConcurrencyPolicy,
+    /// With `Forbid`, a missed start happens when the previous run ends, unless it is then more than this many seconds late.
+    pub(crate) starting_deadline_seconds: Option<u64>,
     /// Schedules of one file with the same group start the same job, so `concurrency` applies across them.
     pub(crate) group: Option<usize>,
     /// Each start is up to this many seconds later than scheduled.

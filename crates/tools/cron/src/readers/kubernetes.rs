@@ -149,6 +149,7 @@ pub(super) fn read_settings(spec: Scope, out: &mut Output) -> Settings {
     if let Some(deadline) = spec.map.get("startingdeadlineseconds")
         && let Some(seconds) = spec.read("startingdeadlineseconds", out, |text| text.parse::<u64>().ok())
     {
+        settings.policy.starting_deadline_seconds = Some(seconds);
         let diagnostic = if seconds < 10 {
             Diagnostic::warning("short_deadline")
         } else {

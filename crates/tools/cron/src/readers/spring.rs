@@ -137,10 +137,12 @@ impl<'a> File<'a> {
         let system = framework.map_or(System::Spring, |it| it.1);
         let name = self.methods.range(span.end..).next().map_or("", |it| it.1);
         let (mut settings, mut cron) = (Settings { name: name.to_owned(), ..Settings::default() }, None);
-        match framework {
-            Some((offset, _)) => out.assume(offset, system),
+        if let Some((offset, _)) = framework {
+            out.assume(offset, system);
+        } else {
             // Spring computes the next start only after a run has finished.
-            None => settings.policy.concurrency = ConcurrencyPolicy::Forbid,
+            settings.policy.concurrency = ConcurrencyPolicy::Forbid;
+            settings.policy.starting_deadline_seconds = Some(0);
         }
         let mut triggers = Vec::new();
         for argument in arguments {

@@ -35,6 +35,7 @@ pub(super) fn read(units: &[Unit<'_>], out: &mut Output) {
         let group = targets.iter().position(|other| target.is_some() && other == target).unwrap_or(index);
         let policy = Policy {
             concurrency: ConcurrencyPolicy::Forbid,
+            starting_deadline_seconds: if timer.defers_reactivation() { Some(0) } else { None },
             group: Some(group),
             uncertainty_seconds: timer.delay(out).div_ceil(SECOND),
             ..Policy::default()
@@ -155,6 +156,12 @@ impl<'a> Timer<'a> {
             }
         }
         total
+    }
+
+    /// Whether a start that is due during a run is dropped, rather than made up when that run ends.
+    fn defers_reactivation(&self) -> bool {
+        let settings = self.0.iter().filter(|setting| setting.key == "DeferReactivation");
+        settings.rev().find_map(|setting| boolean(&setting.value)) == Some(true)
     }
 
     fn enabled(&self, key: &str, out: &mut Output) -> Option<&'a Setting<'a>> {
