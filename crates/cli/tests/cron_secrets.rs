@@ -1,4 +1,4 @@
-//! No report of the cron analyzer has a command's password, and a rewritten file keeps it.
+//! No report of the cron analyzer has a command's password or the path of its URL, and a rewritten file keeps it.
 
 use crate::cron_projects::{assert_prints, project};
 use serde_json::Value;
@@ -40,4 +40,33 @@ fn job_ids_stay_unique_and_a_rewritten_file_stays_exact() {
     let report: Value = serde_json::from_str(&json).unwrap();
     assert_eq!(report["files"][0]["rewritten"], rewritten);
     assert_eq!(report["jobs"][1]["id"], "2 mysql -p[secret hidden]");
+}
+
+#[test]
+fn a_url_is_hidden_after_its_host() {
+    let jobs = [
+        include_str!("../../../tests/cron/schedules/projects/url-secrets/crontab"),
+        "HOOK=https://hooks.example/$TEAM/S3cret\n",
+        "7 1 * * * curl \"https://shop.example:8443?at=$(date +%s)&key=S3cret\" && echo done\n",
+        "8 1 * * * wget -qO- shop.example/ping/S3cret; curl $SHOP/cron.php?key=S3cret\n",
+        "9 1 * * * curl https://me:S3c/ret@shop.example/a?token=1&key=S3cret -o /tmp/out\n",
+        "10 1 * * * curl https://$(hostname -f)/S3cret \"https://\"$HOST\"/S3cret\"\n",
+        "61 1 * * * sh -c 'curl https://shop.example/S3cret'\n",
+    ];
+    let directory = project(&[("crontab", &jobs.concat())]);
+    for format in ["text", "json", "csv", "markdown", "sarif"] {
+        let text = assert_prints(&directory, &format!("crontab --format {format} --bound 1"), 1, "");
+        assert!(!text.contains("S3c"), "{format}\n{text}");
+    }
+    for shown in [
+        "curl -s \"https://shop.example/[secret hidden]\"\n",
+        "curl -X POST https://hooks.slack.com/[secret hidden]\n",
+        "https://shop.example:8443?[secret hidden]\" && echo done\n",
+        "curl https://[secret hidden]@shop.example/[secret hidden] -o /tmp/out\n",
+    ] {
+        assert_prints(&directory, "crontab", 1, shown);
+    }
+    assert_prints(&directory, "crontab --no-redact", 1, "cron.php?key=S3cret-D1234567");
+    let error = assert_prints(&directory, "crontab --takes 2=0", 2, "https://hooks.slack.com/");
+    assert!(!error.contains("S3c"), "{error}");
 }

@@ -59,6 +59,10 @@ impl<'a> Context<'a> {
     pub(super) fn configure(&mut self, arguments: &Arguments) {
         self.messages = &arguments.command.messages;
         self.options.redact = !arguments.has("no-redact");
+        // Its errors quote a job's command.
+        if arguments.command.name == super::cron::COMMAND.name {
+            self.options = self.options.for_commands();
+        }
     }
 
     /// The subcommand's message with this key, or else the shared one.

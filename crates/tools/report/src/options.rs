@@ -1,6 +1,6 @@
 //! The output format, and the options that all reports share.
 
-use crate::redaction::secret_label;
+use crate::redaction::{redact_with_urls, secret_label};
 use crate::text::truncate;
 use crate::{Color, Language, printable, redact};
 use serde::Deserialize;
@@ -40,11 +40,14 @@ pub struct Options {
     pub redact: bool,
     /// Whether plain text has ANSI colors.
     pub color: bool,
+    /// Whether redaction also hides a URL after its host.
+    #[serde(skip)]
+    pub(crate) hides_url_paths: bool,
 }
 
 impl Default for Options {
     fn default() -> Self {
-        Options { language: Language::En, redact: true, color: false }
+        Options { language: Language::En, redact: true, color: false, hides_url_paths: false }
     }
 }
 
@@ -55,9 +58,21 @@ const MAX_SHOWN: usize = 300;
 pub(crate) const MAX_SCANNED: usize = 4000;
 
 impl Options {
+    /// The same options for text that quotes shell commands, where the path or the query of a URL is often a key.
+    #[must_use]
+    pub fn for_commands(self) -> Self {
+        Options { hides_url_paths: true, ..self }
+    }
+
     /// A user's text, redacted if enabled, and otherwise unchanged.
     pub fn redacted<'a>(&self, text: &'a str) -> Cow<'a, str> {
-        if self.redact { redact(text, self.language) } else { text.into() }
+        if !self.redact {
+            text.into()
+        } else if self.hides_url_paths {
+            redact_with_urls(text, self.language)
+        } else {
+            redact(text, self.language)
+        }
     }
 
     /// A user's value as people read it: redacted if enabled, truncated, and on one line without control characters.

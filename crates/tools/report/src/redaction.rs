@@ -1,6 +1,9 @@
 //! Hides personal data and secrets, detected by pattern and check digit.
 
 mod commands;
+mod urls;
+
+pub(crate) use urls::redact_with_urls;
 
 use crate::{Catalog, Language};
 use regex_lite::Regex;
@@ -25,6 +28,9 @@ struct Detector {
     is_valid: fn(&str) -> bool,
 }
 
+/// A password may have an unescaped `@` or `/`, but digits before a `/` are a port.
+const URL_CREDENTIALS: &str = r#"://([^\s/:]*:(?:[^\s/@]+|\d*[^\s/@\d"'][^\s@"']*)(?:@[^\s/@"',]+)*)@"#;
+
 const LONG_NUMBER: &str = r"(?:^|[^\w.-])(\d(?:[ -]?\d){12,18})(?:$|[^\w-])";
 
 /// Applied in order, after the passwords on command lines.
@@ -32,8 +38,7 @@ const DETECTORS: [Detector; 11] = [
     Detector {
         kind: "secret",
         may_match: |text| text.contains("://"),
-        // A password may have an unescaped `@` or `/`, but digits before a `/` are a port.
-        pattern: r#"://([^\s/:]*:(?:[^\s/@]+|\d*[^\s/@\d"'][^\s@"']*)(?:@[^\s/@"',]+)*)@"#,
+        pattern: URL_CREDENTIALS,
         is_valid: |_| true,
     },
     // Before the names, whose value would be only the scheme.

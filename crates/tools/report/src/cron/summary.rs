@@ -92,7 +92,8 @@ pub(super) struct Summary<'a> {
 
 impl<'a> Summary<'a> {
     pub(super) fn new(analysis: &'a Analysis, options: Options) -> Self {
-        Summary { analysis, options, by_key: analysis.jobs.iter().map(|job| (job.key, job)).collect() }
+        let by_key = analysis.jobs.iter().map(|job| (job.key, job)).collect();
+        Summary { analysis, options: options.for_commands(), by_key }
     }
 
     /// The jobs are in input order, so those of one file are adjacent.

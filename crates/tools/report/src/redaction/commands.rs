@@ -171,6 +171,16 @@ fn attached(text: &str, word: usize, start: usize, is_script: bool) -> Range<usi
     start..end
 }
 
+/// What remains of the shell word that has the offset `start`.
+pub(super) fn rest_of_word(text: &str, start: usize) -> Range<usize> {
+    let (before, rest) = text.split_at(start);
+    if rest.starts_with(['"', '\'']) && !opens_quote(before, rest) {
+        return start..start;
+    }
+    let word = before.trim_end_matches(|it: char| !it.is_ascii_whitespace() && !"\"'".contains(it)).len();
+    attached(text, word, start, false)
+}
+
 /// The value that follows the option which ends at `end`, also in a list such as `["-a", "secret"]`.
 fn detached(text: &str, end: usize) -> Option<Range<usize>> {
     let rest = &text[end..];
