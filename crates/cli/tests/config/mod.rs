@@ -6,6 +6,7 @@ mod answers;
 mod assumptions;
 mod ci;
 mod deliveries;
+mod dlq_limits;
 mod findings;
 mod fixes;
 mod interrupted_fix;
@@ -80,6 +81,13 @@ impl Repository {
 
     fn run(&self, line: &str) -> Run {
         Run::new(self.0.path(), line)
+    }
+
+    /// Asserts that the check of the whole repository is incomplete, and so fails only with `--strict`.
+    #[track_caller]
+    fn assert_incomplete(&self, phrases: &[&str]) {
+        self.run(".").assert_prints(0, &[&["The check is incomplete"], phrases].concat());
+        self.run(". --strict").assert_prints(1, &[]);
     }
 }
 

@@ -27,7 +27,7 @@ const QUESTIONS: &[&str] = &[
 ];
 
 /// What may precede `:NAME`, where the name is that of a value, a policy or a queue.
-const PREFIXES: &[&str] = &["value", "policy", "lease", "retention", "tries", "letters"];
+const PREFIXES: &[&str] = &["value", "policy", "operator_policy", "lease", "retention", "tries", "letters"];
 
 /// Whether `id`, which has no queue prefix, has the form of a question's ID.
 pub(crate) fn is_question(id: &str) -> bool {

@@ -98,9 +98,12 @@ pub(crate) fn add_scopes(queues: &mut [QueueReport]) {
     }
     for queue in queues {
         let scope = scopes_of(queue).into_iter().min_by_key(|it| counts[it]).unwrap_or_default();
-        // A template's variable, and the broker's version, are the same for every queue.
-        let is_shared =
-            |id: &str| id == "broker_version" || (is_aws(queue.system) && id.starts_with("value:"));
+        // A template's variable, the broker's version and an operator policy are the same for every queue.
+        let is_shared = |id: &str| {
+            id == "broker_version"
+                || id.starts_with("operator_policy:")
+                || (is_aws(queue.system) && id.starts_with("value:"))
+        };
         for id in
             queue.questions.iter_mut().filter_map(|it| it.answer_id.as_mut()).filter(|it| !is_shared(it))
         {

@@ -14,6 +14,7 @@ mod rabbitmq;
 mod rabbitmq_broker;
 mod rabbitmq_fixes;
 mod rabbitmq_index;
+mod rabbitmq_operator_policies;
 mod rabbitmq_spelling;
 mod celery;
 mod celery_config;

@@ -2,6 +2,7 @@
 
 use super::rabbitmq_broker::{Broker, Queue, QueueType, Route, field, list, vhost};
 use super::rabbitmq_fixes::Fixes;
+use super::rabbitmq_operator_policies as operator_policies;
 use super::rabbitmq_spelling::{self, POLICY_KEYS};
 use super::{Context, Reader, Scope};
 use crate::check::order::{Behavior, Hazard};
@@ -13,7 +14,7 @@ use crate::readers::parking::{self, Purpose};
 use crate::readers::spelling::misspelled;
 use crate::rules::{
     auto_delete_queue, expiring_queue, letters_at_most_once, letters_expire, letters_nowhere,
-    looking_deletes, no_letters, non_durable_queue, one_try, poison_loops,
+    looking_deletes, no_letters, non_durable_queue, one_try, overflow_deletes, poison_loops,
 };
 use crate::tree::Node;
 use crate::{Answer, AnswerKind, Applicability, Assumption, Bounds, Measure, SettingId, Severity, Text};
@@ -98,6 +99,8 @@ fn read(root: &Node, text: &str, syntax: Syntax, context: &Context) -> Vec<Queue
     if queues.is_empty() {
         return policies.iter().filter(|it| affects_delivery(it)).map(|it| definitions.policy(it)).collect();
     }
+    let all_operator_policies = operator_policies::read(root);
+    let operator_policy = operator_policies::select(&all_operator_policies, &broker.queues, context.regex);
     let mut inspected = BTreeSet::new();
     let mut models = Vec::new();
     for (index, (queue, route)) in broker.queues.iter().zip(&routes).enumerate() {
@@ -108,13 +111,27 @@ fn read(root: &Node, text: &str, syntax: Syntax, context: &Context) -> Vec<Queue
             let behavior = Behavior { tries: 2, keeps_failures: true, ..Behavior::default() };
             models.push(QueueModel { asks, ..QueueModel::new(place, queue.node.span, behavior) });
         } else if queue.kind != QueueType::Stream && !definitions.dlqs.contains(&index) {
-            models.push(definitions.source(queue, route.as_ref(), &mut inspected));
+            let mut model = definitions.source(queue, route.as_ref(), &mut inspected);
+            let with_targets = [index].into_iter().chain(route.iter().flat_map(Route::reachable));
+            for policy in with_targets.filter_map(|it| operator_policy[it]) {
+                operator_policies::review(&mut model, policy, broker.answers);
+            }
+            models.push(model);
         }
     }
     // Several queues may share a DLQ, so one that can delete messages is reported by itself, once.
     let has_sources = !models.is_empty();
-    let dlqs = definitions.dlqs.iter().map(|it| definitions.dlq(&broker.queues[*it]));
-    models.extend(dlqs.filter(|it| !has_sources || !it.facts.is_empty() || !it.ignored.is_empty()));
+    for &index in &definitions.dlqs {
+        let queue = &broker.queues[index];
+        let mut model = definitions.dlq(queue);
+        if let Some(policy) = operator_policy[index] {
+            operator_policies::review(&mut model, policy, broker.answers);
+        }
+        let has_limit = queue.drop_head_limit().is_some() || operator_policy[index].is_some();
+        if !has_sources || has_limit || !model.facts.is_empty() || !model.ignored.is_empty() {
+            models.push(model);
+        }
+    }
     models
 }
 
@@ -298,12 +315,13 @@ impl Definitions<'_> {
         } else if !limit.is_set() {
             self.unless(model, "requeues", None, |it| it.failure_drops = true);
         }
-        let rejects = queue.text("overflow").is_some_and(|it| {
-            it == "reject-publish" || (it == "reject-publish-dlx" && queue.kind == QueueType::Classic)
-        });
-        let has = |key| queue.setting(key).is_some();
-        if has("message-ttl") || (!rejects && (has("max-length") || has("max-length-bytes"))) {
-            self.unless(model, "overflow", None, |it| it.overflow_deletes = true);
+        if queue.setting("message-ttl").is_some() || queue.drop_head_limit().is_some() {
+            // A queue that only collects failures is a DLQ.
+            let is_capped_dlq = queue.drop_head_limit().is_some()
+                && parking_purpose(queue).is_some()
+                && self.broker.answers.truth("holds_failures") == Some(true);
+            let missing = if is_capped_dlq { Some("overflow") } else { None };
+            self.unless(model, "overflow", missing, |it| it.overflow_deletes = true);
         }
     }
 
@@ -320,6 +338,11 @@ impl Definitions<'_> {
             let patch = self.fixes.extend_ttl(queue, self.bounds.look.max(14 * DAY));
             model.patches.extend(patch.map(|it| it.needs(Applicability::NeedsDecision)));
             require(&mut model, SettingId::DlqRetention, ttl);
+        }
+        // A dead-letter exchange of its own would not help here, because it leads back to the DLQ or nowhere.
+        if let Some(limit) = queue.drop_head_limit() {
+            model.point(&overflow_deletes::RULE, limit.span);
+            self.unless(&mut model, "overflow", Some("overflow"), |it| it.overflow_deletes = true);
         }
         self.lifetime(&mut model, queue, true);
         rabbitmq_spelling::report(queue, &mut model);

@@ -66,7 +66,7 @@ impl QueueType {
         keys.iter().find_map(|key| policy.get("definition")?.get(key))
     }
 
-    fn is_target_of(self, policy: &Node) -> bool {
+    pub(super) fn is_target_of(self, policy: &Node) -> bool {
         match field(policy, "apply-to") {
             "" | "all" | "queues" => true,
             "classic_queues" => self == Self::Classic,
@@ -149,6 +149,15 @@ impl<'a> Queue<'a> {
 
     pub(super) fn text(&self, key: &str) -> Option<&'a str> {
         self.setting(key)?.text()
+    }
+
+    /// The length limit at which the queue drops its oldest messages, if it does not reject new ones instead.
+    pub(super) fn drop_head_limit(&self) -> Option<&'a Node> {
+        match self.text("overflow") {
+            Some("reject-publish") => None,
+            Some("reject-publish-dlx") if self.kind == QueueType::Classic => None,
+            _ => self.setting("max-length").or_else(|| self.setting("max-length-bytes")),
+        }
     }
 
     /// Whether the name contains one of these words, between separators or in camel case.

@@ -17,7 +17,10 @@ pub(crate) static RULE: Rule = Rule {
         en: "Messages beyond the queue's length limit or TTL are deleted, not dead-lettered.",
         th: "ข้อความที่เกินความยาวสูงสุดหรือ TTL ของคิวจะถูกลบโดยไม่เข้า DLQ",
     },
-    help: Text { en: "Add a dead-letter exchange.", th: "เพิ่ม dead-letter exchange" },
+    help: Text {
+        en: "Add a dead-letter exchange, or remove the limit.",
+        th: "เพิ่ม dead-letter exchange หรือเอาขีดจำกัดนี้ออก",
+    },
     explanation: Text {
         en: "RabbitMQ drops expired messages and, by default, the oldest messages of a full queue. Only a \
              dead-letter exchange keeps them.",
