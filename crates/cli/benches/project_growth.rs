@@ -25,7 +25,7 @@ struct Case {
     generate: fn(usize) -> Files,
 }
 
-const CASES: [Case; 3] = [
+const CASES: [Case; 6] = [
     Case { title: "cron Helm jobs", command: "cron", list: "jobs", size: 80, generate: chart_with_jobs },
     Case {
         title: "cron Helm values files",
@@ -40,6 +40,27 @@ const CASES: [Case; 3] = [
         list: "queues",
         size: 200,
         generate: bullmq_app,
+    },
+    Case {
+        title: "config Terraform variable files",
+        command: "config",
+        list: "queues",
+        size: 200,
+        generate: modules_with_variable_files,
+    },
+    Case {
+        title: "config parameter files",
+        command: "config",
+        list: "queues",
+        size: 200,
+        generate: templates_with_parameter_files,
+    },
+    Case {
+        title: "config Serverless stages",
+        command: "config",
+        list: "queues",
+        size: 200,
+        generate: services_with_stages,
     },
 ];
 
@@ -136,6 +157,47 @@ fn bullmq_app(queues: usize) -> Files {
         );
         files.push((format!("src/q{it}/queue.ts"), format!("{IMPORT}{queue}")));
         files.push((format!("src/q{it}/use.ts"), format!("{IMPORT}{calls}")));
+    }
+    files
+}
+
+/// Every variable file and Terragrunt unit counts for every module. None changes a value, so no search ends early.
+fn modules_with_variable_files(modules: usize) -> Files {
+    const MODULE: &str = include_str!("../../../tests/config/cases/terragrunt-inputs/modules/queue/main.tf");
+    let mut files = Vec::new();
+    for it in 0..modules {
+        files.push((format!("modules/m{it}/main.tf"), MODULE.to_owned()));
+        files.push((format!("envs/e{it}.tfvars"), "visibility = 360\n".to_owned()));
+        files.push((format!("live/e{it}/terragrunt.hcl"), "inputs = { visibility = 360 }\n".to_owned()));
+    }
+    files
+}
+
+/// The same for templates, SAM configs and parameter files.
+fn templates_with_parameter_files(templates: usize) -> Files {
+    const TEMPLATE: &str = include_str!("../../../tests/config/cases/samconfig-overrides/template.yaml");
+    let mut files = Vec::new();
+    for it in 0..templates {
+        files.push((format!("apps/a{it}/template.yaml"), TEMPLATE.to_owned()));
+        files.push((
+            format!("envs/e{it}/samconfig.toml"),
+            "parameter_overrides = \"Visibility=360\"\n".to_owned(),
+        ));
+        files.push((format!("envs/e{it}/parameters.json"), r#"["Visibility=360"]"#.to_owned()));
+    }
+    files
+}
+
+/// Each service has a file for each of its stages.
+fn services_with_stages(services: usize) -> Files {
+    const SERVICE: &str = include_str!("../../../tests/config/cases/serverless-stages/serverless.yml");
+    let service = SERVICE.replace("param:visibility", "file(${sls:stage}.yml):visibility");
+    let mut files = Vec::new();
+    for it in 0..services {
+        files.push((format!("s{it}/serverless.yml"), service.clone()));
+        files.extend(
+            ["dev", "prod"].map(|stage| (format!("s{it}/{stage}.yml"), "visibility: 360\n".to_owned())),
+        );
     }
     files
 }

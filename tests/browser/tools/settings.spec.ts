@@ -177,3 +177,23 @@ test('line numbers stay beside their lines after a long paste', async ({ page, o
   await expect(marks('finding')).toHaveText('21');
   await expect.poll(() => field.evaluate((area) => area.scrollTop - (area.previousElementSibling?.scrollTop ?? 0))).toBe(0);
 });
+
+test('a value that a SAM config overrides is named, and an answer settles it', async ({ page, opened }) => {
+  const { status } = parts(page);
+  await opened();
+  const files = ['template.yaml', 'samconfig.toml'].map((name) => ({
+    name,
+    mimeType: 'text/plain',
+    buffer: Buffer.from(fixture(`cases/samconfig-overrides/${name}`)),
+  }));
+  await page.locator('input[type=file]').first().setInputFiles(files);
+  for (const [name, value] of [
+    ['Visibility', '400'],
+    ['DlqRetention', '1209600'],
+  ] as const) {
+    await expect(status).toContainText(words.result.incomplete);
+    await page.getByRole('textbox', { name: `samconfig.toml:4 may give ${name} another value` }).fill(value);
+    await page.keyboard.press('Enter');
+  }
+  await expect(status).toContainText(words.result.clean);
+});

@@ -7,9 +7,7 @@ const PROD: &str = include_str!("../../../../tests/config/cases/other-tfvars/pro
 
 #[track_caller]
 fn assert_incomplete(files: &[(&str, &str)], phrase: &str) {
-    let repository = Repository::new(files);
-    repository.run(".").assert_prints(0, &["The check is incomplete", phrase]);
-    repository.run(". --strict").assert_prints(1, &[]);
+    Repository::new(files).assert_incomplete(&[phrase]);
 }
 
 #[test]
@@ -82,7 +80,7 @@ fn a_variable_is_followed_through_locals_and_modules() {
     let root = "variable \"env\" { default = \"dev\" }\nlocals { seconds = { dev = 360, prod = 10 } }\n\
         module \"m\" {\n  source = \"./m\"\n  visibility = local.seconds[var.env]\n}\n";
     let files = [("main.tf", root), ("m/main.tf", MAIN), ("prod.tfvars", "env = \"prod\"")];
-    assert_incomplete(&files, "A variable file gives var.env another value");
+    assert_incomplete(&files, "prod.tfvars:1 may give var.env another value");
 }
 
 #[test]

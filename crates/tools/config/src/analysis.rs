@@ -288,10 +288,13 @@ pub struct OpenQuestion {
     pub kind: AnswerKind,
     /// The name of the missing config value; `None` for a question about run-time behavior.
     pub missing: Option<String>,
-    /// The source code that makes the value unknown.
+    /// The source code that makes the value unknown, or that gives it another one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub location: Option<Location>,
+    /// Whether a variable file, a stage or a row of a mapping may give it a value that was not checked.
+    #[serde(skip)]
+    pub is_overridden: bool,
     /// The answers that would add findings.
     pub consequences: Vec<Consequence>,
 }

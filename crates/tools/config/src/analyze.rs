@@ -7,7 +7,7 @@ use crate::error::SyntaxError;
 use crate::fixes::autofix::check_and_verify;
 use crate::fixes::snapshot::Snapshot;
 use crate::input::layout::{Layout, Role};
-use crate::input::relevance::{FileType, mentions_job_options, names_queue_system};
+use crate::input::relevance::{FileType, generates_queue, mentions_job_options, names_queue_system};
 use crate::input::source::{SourceFile, Sources};
 use crate::input::{answers, scoped_answers, units};
 use crate::model::caveat;
@@ -15,7 +15,8 @@ use crate::parse::program;
 use crate::readers::aws::{HandlerIndex, SharedDlqs};
 use crate::readers::pattern::{RegexEngine, builtin_engine};
 use crate::readers::{
-    Context, Reader, Scope, detect, find_shared_dlqs, is_application, missing_includes, unused_variable_files,
+    Context, Reader, Scope, VariableFiles, detect, find_shared_dlqs, is_application, missing_includes,
+    unused_variable_files,
 };
 use crate::suppress::filter;
 use crate::suppress::filter::Samples;
@@ -103,6 +104,8 @@ pub(crate) struct Engine<'a> {
     shared_dlqs: SharedDlqs,
     /// The files of other units that may start Sidekiq.
     sidekiq_deployments: Sources,
+    /// By role, so that the values of a test do not affect production.
+    variable_files: BTreeMap<Role, VariableFiles>,
     layout: Layout,
     samples: Samples<'a>,
     /// Whether a queue was found outside the tests so far. Test units are checked last.
@@ -136,6 +139,7 @@ impl<'a> Engine<'a> {
             handlers: HandlerIndex::default(),
             shared_dlqs: SharedDlqs::default(),
             sidekiq_deployments: Sources::default(),
+            variable_files: BTreeMap::new(),
             layout: Layout::default(),
             samples: Samples::default(),
             has_queues: false,
@@ -147,10 +151,14 @@ impl<'a> Engine<'a> {
         self.layout = Layout::new(&self.options.roots, inputs.iter().map(|it| it.name));
         self.samples = Samples::new(&self.options.discovered, &self.layout);
         let is_wanted = |it: &Input| !self.options.discovered.contains(it.name) || is_candidate(it.name);
-        let groups = [Role::Production, Role::NamedTest, Role::Test].map(|role| {
+        let roles = [Role::Production, Role::NamedTest, Role::Test];
+        let groups = roles.map(|role| {
             let inputs = inputs.iter().copied().filter(is_wanted);
             inputs.filter(|it| self.layout.role(it.name) == role).collect::<Vec<_>>()
         });
+        for (role, inputs) in roles.into_iter().zip(&groups) {
+            self.variable_files.insert(role, VariableFiles::find(inputs));
+        }
         let deployed = groups[..2].concat();
         self.handlers = HandlerIndex::find(&deployed);
         self.sidekiq_deployments = units::sidekiq_deployments(&deployed);
@@ -160,6 +168,7 @@ impl<'a> Engine<'a> {
             handlers: &self.handlers,
             shared_dlqs: &SharedDlqs::default(),
             sidekiq_deployments: &self.sidekiq_deployments,
+            variable_files: &VariableFiles::default(),
             bounds: self.bounds,
             regex: self.regex,
         };
@@ -171,7 +180,8 @@ impl<'a> Engine<'a> {
     pub(crate) fn check(&mut self, unit: &[Input]) -> Analysis {
         let (mut sources, mut analysis) = (Sources::default(), Analysis::empty());
         sources.omits_previews = self.omits_previews;
-        let is_test = unit.first().is_some_and(|it| self.layout.role(it.name) == Role::Test);
+        let role = unit.first().map_or(Role::Production, |it| self.layout.role(it.name));
+        let is_test = role == Role::Test;
         analysis.errors.extend(unit.iter().filter_map(|it| sources.add(it).err()));
         let context = Context {
             sources: &sources,
@@ -179,11 +189,12 @@ impl<'a> Engine<'a> {
             handlers: &self.handlers,
             shared_dlqs: &self.shared_dlqs,
             sidekiq_deployments: &self.sidekiq_deployments,
+            variable_files: self.variable_files.entry(role).or_default(),
             bounds: self.bounds,
             regex: self.regex,
         };
         let mut deferred = BTreeMap::new();
-        for file in sources.files() {
+        for file in sources.files().iter().filter(|it| !has_only_values(it, context)) {
             if self.options.discovered.contains(&file.name)
                 && crate::input::relevance::is_generator(&file.name)
             {
@@ -257,8 +268,9 @@ impl<'a> Engine<'a> {
         if all.queues.is_empty() && !all.errors.iter().any(is_unread_code) {
             let hints = all.warnings.into_iter().filter(|it| it.subject.is_none() && !it.kind.is_unrelated());
             let error = all.errors.into_iter().chain(hints).min_by_key(|it| it.kind.is_unrelated());
-            let kind =
-                if self.options.discovered.is_empty() { ErrorKind::Empty } else { ErrorKind::NotRecognized };
+            let is_empty = self.options.discovered.is_empty()
+                && self.variable_files.values().all(VariableFiles::is_empty);
+            let kind = if is_empty { ErrorKind::Empty } else { ErrorKind::NotRecognized };
             return Err(error.unwrap_or_else(|| Error::new(kind, "")));
         }
         // `cdk synth` writes STACK.template.json.
@@ -281,6 +293,15 @@ impl<'a> Engine<'a> {
         analysis.warnings.extend(answers::validate(&self.answers)?);
         Ok(analysis)
     }
+}
+
+/// Whether a file is a variable file that no reader needs. Terraform's own are read with their module.
+fn has_only_values(file: &SourceFile, context: Context) -> bool {
+    if !context.variable_files.contains(&file.name) {
+        return false;
+    }
+    let has_reader = FileType::of(&file.name).is_some() && detect(file, context.sources).is_ok();
+    !has_reader && !generates_queue(&Input::new(&file.name, file.text().as_bytes()))
 }
 
 /// Reports the source files that a reader could not parse. A discovered one counts only if it mentions a queue library or

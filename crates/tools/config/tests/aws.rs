@@ -113,8 +113,8 @@ fn a_service_is_read_with_its_variables_included_files_and_constructs() {
         [
             "Orders no_letters:Error deploy_refused:Error batch_repeats:Warning",
             "emails one_try:Warning",
-            "notify push_drops:Note",
-            "sweep push_drops:Note"
+            "notify push_drops:Note ?self:custom.timeouts.${sls:stage}",
+            "sweep push_drops:Note ?self:custom.timeouts.${sls:stage}"
         ]
     );
     // The batch size depends on the stage, so the fix is unsafe and is not applied by default.

@@ -21,8 +21,9 @@ const MAX_PROJECT_BYTES: usize = 128 * MIB;
 /// A project with this many files shows progress.
 const MANY_FILES: usize = 500;
 
-/// Terraform's variable files are often in `.gitignore`, but still decide what is deployed.
-const VARIABLE_FILES: [&str; 2] = [".tfvars", ".tfvars.json"];
+/// Variable files are often in `.gitignore`, but still decide what is deployed.
+const VARIABLE_FILES: [&str; 6] =
+    [".tfvars", ".tfvars.json", "terragrunt.hcl", "samconfig.toml", "samconfig.yaml", "samconfig.yml"];
 
 pub(super) struct File {
     pub(super) source: Source,

@@ -142,7 +142,8 @@ impl Checker<'_> {
             kind: if ask.is_boolean { AnswerKind::Truth } else { ask.kind },
             is_sampled: ask.may_sample && ask.kind == AnswerKind::Number && ask.id.starts_with("value:"),
             missing: ask.missing.clone(),
-            location: ask.span.map(|it| self.locate(model, Some(it))),
+            location: ask.overridden_at.clone().or_else(|| ask.span.map(|it| self.locate(model, Some(it)))),
+            is_overridden: ask.overridden_at.is_some(),
             consequences,
         })
     }

@@ -26,7 +26,7 @@ const ENVIRONMENT_DIRECTORIES: [&str; 6] =
     ["env", "envs", "environment", "environments", "overlays", "stages"];
 
 /// Whether a file is production code or a test. Each role is checked separately, so tests do not affect production findings.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Role {
     Production,
     /// A test that the user named, by its path or its directory. It is always read.

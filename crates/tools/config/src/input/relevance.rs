@@ -1,6 +1,7 @@
-//! Decides, without parsing, whether a file in a directory may be part of a queue's config.
+//! Decides, from its name and its keywords, whether a file in a directory may be part of a queue's config.
 
 use crate::input::declaration::{declares_consumer, declares_queue, has_queue_resource};
+use crate::readers::{has_variable_file_name, is_variable_file};
 use crate::{Input, MAX_FILE_SIZE};
 use scanner::decode;
 use std::borrow::Cow;
@@ -151,7 +152,7 @@ pub(crate) fn is_generator(name: &str) -> bool {
 }
 
 /// Whether what a generator produces declares a queue. `stack.yaml.j2` names its format, but `stack.j2` can be any.
-fn generates_queue(input: &Input) -> bool {
+pub(crate) fn generates_queue(input: &Input) -> bool {
     let (rendered, extension) = input.name.rsplit_once('.').unwrap_or_default();
     let name = if FileType::of(rendered).is_some() { rendered } else { "a.yaml" };
     // A program can pass a resource's type through variables and functions.
@@ -175,7 +176,7 @@ pub fn is_candidate(name: &str) -> bool {
         ".env.template",
         ".sh.template",
     ];
-    (FileType::of(name).is_some() || is_launcher(name) || is_generator(name))
+    (FileType::of(name).is_some() || is_launcher(name) || is_generator(name) || has_variable_file_name(name))
         && !UNRELATED.iter().any(|it| name.ends_with(it))
 }
 
@@ -183,6 +184,9 @@ pub fn is_candidate(name: &str) -> bool {
 ///
 /// Binary and oversized candidates are relevant, so that they are reported as skipped.
 pub fn is_relevant(input: &Input) -> bool {
+    if is_variable_file(input) {
+        return true;
+    }
     if is_generator(input.name) {
         return generates_queue(input);
     }
@@ -215,6 +219,9 @@ fn is_handler(name: &str, text: &str) -> bool {
 /// Whether a file configures a supported queue system or names its library, so that a check without it is incomplete. It may have
 /// any size.
 pub fn names_queue_system(input: &Input) -> bool {
+    if has_variable_file_name(input.name) {
+        return true;
+    }
     let text = searchable_text(input);
     let libraries: &[&str] = match FileType::of(input.name) {
         Some(FileType::Python) => &["celery"],

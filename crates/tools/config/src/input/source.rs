@@ -118,6 +118,11 @@ impl SourceFile {
         self.name.trim_start_matches("./").rsplit_once(['/', '\\']).map_or("", |(directory, _)| directory)
     }
 
+    /// The name of the input at a path that is relative to this file's directory.
+    pub(crate) fn sibling(&self, path: &str) -> String {
+        format!("{}{path}", &self.name[..self.name.len() - base_name(&self.name).len()])
+    }
+
     pub(crate) fn extension(&self) -> Option<&str> {
         Some(self.name.rsplit(['/', '\\']).next()?.rsplit_once('.')?.1)
     }
@@ -202,8 +207,6 @@ pub(crate) struct Sources {
     pub(crate) celery_launchers: OnceCell<Vec<FileId>>,
     /// For each Python file, the files that combine it with others through star imports.
     pub(crate) star_importers: OnceCell<BTreeMap<FileId, Vec<FileId>>>,
-    /// The Terraform variable files that are loaded only with `-var-file`.
-    pub(crate) variable_files: OnceCell<crate::readers::VariableFiles>,
     /// The limit at which the current reader stopped, and where.
     exceeded: Cell<Option<(ErrorKind, Span)>>,
 }
@@ -219,7 +222,7 @@ impl Sources {
 
     /// The input at a path that is relative to the directory of `from`.
     pub(crate) fn find(&self, from: &SourceFile, path: &str) -> Option<&SourceFile> {
-        self.named(&format!("{}{path}", &from.name[..from.name.len() - base_name(&from.name).len()]))
+        self.named(&from.sibling(path))
     }
 
     pub(crate) fn named(&self, path: &str) -> Option<&SourceFile> {
@@ -317,6 +320,11 @@ pub(crate) fn normalize(path: &str) -> String {
 /// [`normalize`] without the leading slash, which joining a path to an empty directory adds.
 pub(crate) fn rootless(path: &str) -> String {
     normalize(path.trim_start_matches('/'))
+}
+
+/// The [`rootless`] directory of a file.
+pub(crate) fn directory_of(name: &str) -> String {
+    super::layout::directory(&rootless(name)).to_owned()
 }
 
 /// The new side of a unified diff: what a pull request shows.

@@ -114,7 +114,7 @@ pub(crate) const TFVARS_VALUE: Caveat = Caveat::new(
     "สมมติว่าใช้ค่าของ {subjects} จาก terraform.tfvars หรือ *.auto.tfvars",
 );
 
-/// Tracks a variable to which a variable file gives another value. It becomes a question, and so has no text.
+/// Tracks a variable to which a variable file or a stage gives another value. It becomes a question, and so has no text.
 pub(crate) const OVERRIDDEN_VARIABLE: Caveat = Caveat::new("overridden_variable", "", "");
 
 pub(crate) const STAGE: Caveat =

@@ -15,7 +15,7 @@ use crate::rules::deploy_refused::Constraint;
 use crate::rules::ignored_setting::{Cause, IgnoredSetting};
 use crate::tree::Node;
 use crate::{
-    Adjustable, Answer, AnswerKind, Assumption, Caveat, Margins, Measure, Rule, SettingId, Severity,
+    Adjustable, Answer, AnswerKind, Assumption, Caveat, Location, Margins, Measure, Rule, SettingId, Severity,
 };
 
 #[derive(Clone, Debug)]
@@ -186,6 +186,8 @@ pub(crate) struct Ask {
     pub(crate) is_answerable: bool,
     /// The code that makes the value unknown.
     pub(crate) span: Option<Span>,
+    /// Where another deployment's value is, which can be in another unit's file.
+    pub(crate) overridden_at: Option<Location>,
     /// Each class of answers, with the resulting behavior and its threshold.
     pub(crate) replies: Vec<(Answer, Behavior, Option<i64>)>,
 }
@@ -200,6 +202,7 @@ impl Ask {
             may_sample: true,
             is_answerable: true,
             span: None,
+            overridden_at: None,
             replies,
         }
     }

@@ -6,6 +6,8 @@ pub(crate) mod parking;
 pub(crate) mod spelling;
 
 mod detect;
+mod overrides;
+mod variable_files;
 mod terraform;
 mod cloudformation;
 mod serverless;
@@ -52,7 +54,8 @@ mod job_severity;
 pub(crate) use detect::detect;
 pub(crate) use serverless::{is_included, missing_includes};
 pub(crate) use sidekiq_processes::Processes as SidekiqProcesses;
-pub(crate) use terraform::{VariableFiles, find_shared_dlqs, unused_variable_files};
+pub(crate) use terraform::{find_shared_dlqs, unused_variable_files};
+pub(crate) use variable_files::{VariableFiles, has_variable_file_name, is_variable_file};
 
 use crate::input::source::{SourceFile, Sources};
 use crate::model::QueueModel;
@@ -85,6 +88,7 @@ pub(crate) struct Context<'a> {
     pub(crate) handlers: &'a crate::readers::aws::HandlerIndex,
     pub(crate) shared_dlqs: &'a crate::readers::aws::SharedDlqs,
     pub(crate) sidekiq_deployments: &'a Sources,
+    pub(crate) variable_files: &'a VariableFiles,
     pub(crate) bounds: Bounds,
     pub(crate) regex: crate::RegexEngine,
 }

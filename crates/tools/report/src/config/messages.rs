@@ -91,7 +91,11 @@ pub fn question_message(question: &OpenQuestion, language: Language) -> String {
 /// `quote` formats text from the input.
 fn question_sentence(question: &OpenQuestion, language: Language, quote: impl Fn(&str) -> String) -> String {
     let (key, name) = match question.id.split_once(':') {
-        Some(parts @ ("variable_file", _)) => parts,
+        Some((_, name)) if question.is_overridden => match question.kind {
+            _ if question.answer_id.is_none() => ("overridden_text", name),
+            AnswerKind::Truth => ("overridden_boolean", name),
+            AnswerKind::Seconds | AnswerKind::Number => ("overridden_number", name),
+        },
         Some((_, name)) if question.answer_id.is_none() => ("unanswerable", name),
         Some(("value", name)) if question.kind == AnswerKind::Truth => match name.rsplit_once('.') {
             _ if question.missing.is_none() => ("backoff", name),
@@ -106,7 +110,8 @@ fn question_sentence(question: &OpenQuestion, language: Language, quote: impl Fn
         Some(parts) => parts,
         None => (question.id.as_str(), ""),
     };
-    MESSAGES.format(language, &format!("questions.{key}"), &[("name", &quote(name))])
+    let position = question.location.as_ref().map_or_default(|it| quote(&position(it)));
+    MESSAGES.format(language, &format!("questions.{key}"), &[("name", &quote(name)), ("position", &position)])
 }
 
 /// Each open question with its sentence, which names its queues. `quote` formats text from the input.

@@ -1,6 +1,7 @@
 //! Evaluates intrinsic functions and conditions with the parameters' defaults.
 
 use super::Template;
+use super::override_trail::answered;
 use crate::model::caveat::PARAMETER_DEFAULT;
 use crate::tree::{DEEPEST, Member, Node, Value};
 
@@ -11,29 +12,40 @@ fn as_call(node: &Node) -> Option<(&str, &Node)> {
 }
 
 /// A scalar that has no unresolved part.
-fn literal(node: &Node) -> Option<String> {
+pub(super) fn literal(node: &Node) -> Option<String> {
     node.interpolated().filter(|it| !it.contains("${") && !it.contains("{{resolve:"))
 }
 
 impl Template<'_> {
     /// The value with its functions evaluated, as far as the template allows.
     pub(crate) fn resolve(&mut self, node: &Node) -> Node {
-        self.evaluate(node, 0)
+        let mark = self.origins.trail.mark();
+        let resolved = self.evaluate(node, 0);
+        self.origins.trail.forget_since(mark);
+        resolved
     }
 
     fn evaluate(&mut self, node: &Node, depth: u32) -> Node {
+        let mark = self.origins.trail.mark();
+        self.origins.trail.recall(node.span);
         let value = match (as_call(node), &node.value) {
             (Some((name, argument)), _) => {
                 let before = self.origins.defaults_used.len();
                 let result = if depth < DEEPEST { self.call(name, argument, depth + 1) } else { None };
+                self.origins.trail.record(node.span, mark);
                 match result {
                     Some(result) => return self.origins.substitute(node.span, result, before),
                     None => Value::Unknown(name.to_owned()),
                 }
             }
             (_, Value::List(items)) => {
-                let items = items.iter().map(|it| self.evaluate(it, depth + 1));
-                Value::List(items.filter(|it| it.value != Value::Null).collect())
+                let mut items: Vec<_> = items.iter().map(|it| self.evaluate(it, depth + 1)).collect();
+                if items.iter().any(|it| it.value == Value::Null) {
+                    // Another deployment may have the item that is left out here.
+                    self.origins.trail.record(node.span, mark);
+                    items.retain(|it| it.value != Value::Null);
+                }
+                Value::List(items)
             }
             (_, Value::Map(members)) => {
                 let member = |it: &Member| Member {
@@ -58,6 +70,7 @@ impl Template<'_> {
             let [yes, no] = [yes, no].map(|it| self.evaluate(it, depth).value);
             return new(if yes == no { yes } else { Value::Unknown(condition.to_owned()) });
         }
+        let mark = self.origins.trail.mark();
         let argument = self.evaluate(argument, depth);
         let join = |parts: &[Node], separator: &str| {
             Some(parts.iter().map(Node::interpolated).collect::<Option<Vec<_>>>()?.join(separator))
@@ -79,7 +92,10 @@ impl Template<'_> {
             }
             ("Fn::FindInMap", [map, row, column, options @ ..]) => {
                 let name = [map, row, column].map(|it| it.name().unwrap_or_default()).join(".");
-                self.find_in_map([map, row, column], options.first()).or_else(|| new(Value::Unknown(name)))
+                match self.find_in_map([map, row, column], options.first()) {
+                    Some(found) => Some(self.compare_rows(found, [map, row, column], options.first(), mark)),
+                    None => new(Value::Unknown(name)),
+                }
             }
             ("Fn::ToJsonString", _) => Some(argument),
             _ => new(Value::Unknown(argument.name()?.to_owned())),
@@ -88,13 +104,23 @@ impl Template<'_> {
 
     fn parameter(&mut self, name: &str) -> Option<Node> {
         let parameter = self.root.at(&["Parameters", name])?;
-        if let Some(answer) = self.context.answers.value(name) {
-            return Some(Node { value: Value::Number(answer.saturating_mul(1000)), span: parameter.span });
-        }
         // The default of an SSM parameter is its path, not its value.
         let is_path =
             parameter.get("Type").and_then(Node::text).is_some_and(|it| it.starts_with("AWS::SSM::"));
-        let default = parameter.get("Default").filter(|it| !is_path && self.origins.may_expand(it))?;
+        let default = parameter.get("Default").filter(|_| !is_path);
+        let checked = default.and_then(Node::interpolated);
+        let other = self.parameter_files.as_ref().and_then(|it| it.other_value(name, checked.as_deref()));
+        if let Some(answer) = self.context.answers.value(name) {
+            if other.is_some_and(|it| it.is_boolean()) {
+                return Some(Node { value: Value::Bool(answer != 0), span: parameter.span });
+            }
+            return Some(answered(answer, default.as_slice(), parameter.span));
+        }
+        // Text without a default is unknown already, and has its own questions.
+        if let Some(other) = other.filter(|it| default.is_some() || it.kind.is_some()) {
+            self.origins.trail.add(name, other);
+        }
+        let default = default.filter(|it| self.origins.may_expand(it))?;
         self.origins.defaults_used.push(PARAMETER_DEFAULT.about(name));
         Some(default.clone())
     }
@@ -137,7 +163,13 @@ impl Template<'_> {
             return Some(answer != 0);
         }
         let definition = self.root.at(&["Conditions", name])?;
-        (depth < DEEPEST && self.origins.may_expand(definition)).then(|| self.holds(definition, depth + 1))?
+        if depth >= DEEPEST || !self.origins.may_expand(definition) {
+            return None;
+        }
+        let mark = self.origins.trail.mark();
+        let holds = self.holds(definition, depth + 1);
+        self.origins.trail.ask_condition_instead(mark, name);
+        holds
     }
 
     fn holds(&mut self, node: &Node, depth: u32) -> Option<bool> {
@@ -146,6 +178,8 @@ impl Template<'_> {
             ("Condition", _) => self.condition(argument.text()?, depth),
             ("Fn::Not", [operand]) => self.holds(operand, depth + 1).map(|it| !it),
             ("Fn::Equals", [left, right]) => {
+                self.note_stage(left);
+                self.note_stage(right);
                 let [left, right] = [left, right].map(|it| literal(&self.evaluate(it, depth)));
                 Some(left? == right?)
             }

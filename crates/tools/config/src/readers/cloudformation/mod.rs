@@ -1,12 +1,15 @@
 //! Reads CloudFormation and SAM templates, including those that the CDK synthesizes.
 
+mod deployments;
 mod intrinsics;
 mod origins;
+mod override_trail;
 mod resources;
 mod review;
 mod sam;
 
 pub(super) use origins::Origins;
+pub(super) use override_trail::answered;
 pub(super) use resources::{Template, keys, members, property, queue, reference};
 
 use super::{Context, Reader, Scope, serverless};
@@ -26,5 +29,9 @@ fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
     }
     let documents = context.sources.documents(file);
     let templates = documents.roots.iter().filter(|it| is_template(it));
-    templates.flat_map(|root| Template::new(root, Origins::default(), *context).models()).collect()
+    let models = |root| {
+        let parameter_files = Some(context.variable_files.of_template(file));
+        Template { parameter_files, ..Template::new(root, Origins::default(), *context) }.models()
+    };
+    templates.flat_map(models).collect()
 }

@@ -1,5 +1,6 @@
 //! Records where the value of each reference is defined, so that a fix changes the definition.
 
+use super::override_trail::OverrideTrail;
 use crate::Caveat;
 use crate::input::source::{FileId, Span};
 use crate::readers::aws::MAX_INPUTS;
@@ -17,6 +18,7 @@ pub(crate) struct Origins {
     overridable: BTreeMap<(FileId, usize), Range<usize>>,
     /// Each use of a parameter's default, a variable's fallback or the default stage so far.
     pub(crate) defaults_used: Vec<Caveat>,
+    pub(crate) trail: OverrideTrail,
     expanded: usize,
 }
 

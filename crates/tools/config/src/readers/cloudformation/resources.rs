@@ -11,6 +11,8 @@ use crate::readers::aws::{
     self, BATCH, Declaration, Function, Handler, Mapping, Queue, RETENTION, Sender, Stack, TIMEOUT,
     VISIBILITY, spelling,
 };
+use crate::readers::overrides::{self, Switch};
+use crate::readers::variable_files::Applicable;
 use crate::tree::{Member, Node, Value};
 
 /// A template that is being read.
@@ -19,6 +21,12 @@ pub(crate) struct Template<'a> {
     pub(super) origins: Origins,
     /// The condition of the current resource. It is assumed to hold, because otherwise the resource does not exist.
     pub(super) assumed_condition: Option<&'a str>,
+    /// The files that give its parameters values. A Serverless service has none.
+    pub(super) parameter_files: Option<Applicable<'a>>,
+    /// The overridden values that turn an event source mapping off.
+    pub(super) switches: Vec<Switch>,
+    /// Each queue that names a KMS key, and where.
+    pub(super) kms_keys: Vec<(String, Span)>,
     pub(crate) context: Context<'a>,
     pub(crate) stack: Stack,
 }
@@ -87,7 +95,16 @@ pub(crate) fn queue(name: String, span: Span, properties: &Node, answers: &Answe
 
 impl<'a> Template<'a> {
     pub(crate) fn new(root: &'a Node, origins: Origins, context: Context<'a>) -> Self {
-        Template { root, origins, assumed_condition: None, context, stack: Stack::default() }
+        Template {
+            root,
+            origins,
+            assumed_condition: None,
+            parameter_files: None,
+            switches: Vec::new(),
+            kms_keys: Vec::new(),
+            context,
+            stack: Stack::default(),
+        }
     }
 
     pub(crate) fn models(mut self) -> Vec<QueueModel> {
@@ -104,7 +121,14 @@ impl<'a> Template<'a> {
         if let Some(globals) = self.root.get("Globals") {
             self.find_dlqs(globals, false);
         }
+        // Only a service that sends to a queue can be stopped by its key.
+        if !self.stack.deliveries.is_empty() {
+            for (queue, key) in std::mem::take(&mut self.kms_keys) {
+                self.note_overrides(&queue, key);
+            }
+        }
         let mut models = self.stack.models(&self.context);
+        overrides::ask(&mut models, &self.switches, &self.origins.trail.overrides);
         self.review(&mut models, &resources);
         if self.origins.is_exhausted() {
             self.context.sources.exceed(ErrorKind::ExpansionLimit, self.root.span);
@@ -157,31 +181,6 @@ impl<'a> Template<'a> {
         self.resolve(resource.get("Properties").unwrap_or(&empty))
     }
 
-    /// Records the defaults that the resolved settings of a queue, function or mapping depend on.
-    pub(crate) fn note_inputs(&mut self, resource: &str, properties: &Node) {
-        // The name of a resource in an `Fn::ForEach` has a placeholder, and stands for several resources.
-        if resource.contains('{') {
-            self.stack.inputs.add(resource, []);
-        }
-        self.note_reference(resource, properties.span);
-        for setting in properties.members().iter().filter(|it| aws::is_setting(&it.name)) {
-            self.note_setting(resource, &setting.node);
-        }
-    }
-
-    pub(crate) fn note_setting(&mut self, resource: &str, value: &Node) {
-        self.note_reference(resource, value.span);
-        for part in value.items().iter().chain(value.members().iter().map(|it| &it.node)) {
-            self.note_setting(resource, part);
-        }
-    }
-
-    fn note_reference(&mut self, resource: &str, usage: Span) {
-        if self.origins.is_overridable(usage) {
-            self.stack.inputs.add(resource, self.origins.assumed(usage).cloned());
-        }
-    }
-
     fn read_resource(&mut self, resource: &Member) {
         let kind = type_of(&resource.node);
         if !["AWS::SQS::", "AWS::Lambda::", "AWS::Serverless::Function"].iter().any(|it| kind.starts_with(it))
@@ -200,7 +199,9 @@ impl<'a> Template<'a> {
                 }
                 self.note_inputs(&name, &properties);
                 self.stack.check_spelling(&name, keys(&properties), spelling::QUEUE_PROPERTIES);
-                self.stack.add_key(&name, properties.get("KmsMasterKeyId"));
+                let key = properties.get("KmsMasterKeyId");
+                self.stack.add_key(&name, key);
+                self.kms_keys.extend(key.map(|it| (name.clone(), it.span)));
                 let queue = queue(name, group.whole, &properties, self.context.answers);
                 self.stack.queues.push(Queue { group: Some(group), ..queue });
             }
@@ -218,6 +219,8 @@ impl<'a> Template<'a> {
                 let is_target = |it: &&mut Function| it.name == id || it.own_name.as_ref() == Some(&function);
                 if let Some(function) = self.stack.functions.iter_mut().find(is_target) {
                     configure_invocation(function, &properties, self.context.answers);
+                    let function = function.name.clone();
+                    self.note_inputs(&function, &properties);
                 }
             }
             _ => {}
@@ -334,14 +337,17 @@ impl<'a> Template<'a> {
     ) {
         const WINDOW: &str = "MaximumBatchingWindowInSeconds";
         const CONCURRENCY: &str = "MaximumConcurrency";
-        let is_disabled = properties
+        let disabled = properties
             .get("Enabled")
-            .is_some_and(|it| it.truth() == Some(false) && !self.origins.is_overridable(it.span));
+            .filter(|it| it.truth() == Some(false) && !self.origins.is_overridable(it.span));
         let is_other_source = ["StartingPosition", "Queues", "Topics", "DocumentDBEventSourceConfig"]
             .iter()
             .any(|it| properties.get(it).is_some());
-        if is_disabled || is_other_source || aws::is_stream(&queue) {
+        if is_other_source || aws::is_stream(&queue) {
             return;
+        }
+        if let Some(enabled) = disabled {
+            return self.note_disabled_mapping(&name, enabled.span);
         }
         self.note_inputs(&name, properties);
         let nested = properties.get("ScalingConfig").into_iter().flat_map(keys);

@@ -49,7 +49,10 @@ pub(super) fn add(template: &mut Template, name: &str, function: &Member, provid
         if event.name == "sqs" {
             template.note_inputs(name, &event.node);
         }
-        if event.node.get("enabled").and_then(Node::truth) == Some(false) {
+        if let Some(enabled) = event.node.get("enabled").filter(|it| it.truth() == Some(false)) {
+            if event.name == "sqs" {
+                template.note_disabled_mapping(name, enabled.span);
+            }
             continue;
         }
         match event.name.as_str() {

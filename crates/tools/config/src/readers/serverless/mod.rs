@@ -2,6 +2,7 @@
 
 mod functions;
 mod lift;
+mod stages;
 mod variables;
 
 use super::cloudformation::{Template, members};
@@ -10,7 +11,9 @@ use crate::error::{Error, ErrorKind, SyntaxError};
 use crate::input::relevance::FileType;
 use crate::input::source::{SourceFile, Span};
 use crate::model::QueueModel;
+use crate::readers::aws::Inputs;
 use crate::tree::{Node, Value};
+use stages::Stages;
 use std::collections::BTreeSet;
 use variables::Variables;
 
@@ -102,21 +105,27 @@ fn outline(node: &Node, depth: u32) -> Vec<&Node> {
 
 fn read_service(root: &Node, file: &SourceFile, context: Context) -> Vec<QueueModel> {
     let mut variables = Variables::new(root, file, context);
+    variables.stages = Some(Stages::new(root, file, context.sources));
     let [provider, functions, resources, constructs] = ["provider", "functions", "resources", "constructs"]
         .map(|name| {
             let empty = Node { value: Value::Map(Vec::new()), span: root.span };
             variables.resolve(root.get(name).unwrap_or(&empty), 0)
         });
-    if variables.is_too_deep {
-        let sections = [(&functions, 1), (&constructs, 1), (&resources, 2)];
-        let mut parts = sections.into_iter().flat_map(|(section, depth)| outline(section, depth));
-        if let Some(part) = parts.find(|it| is_variable(it)) {
-            context.sources.exceed(ErrorKind::ReferenceLimit, part.span);
-        }
+    let sections = [(&functions, 1), (&constructs, 1), (&resources, 2)];
+    let parts: Vec<_> = sections.into_iter().flat_map(|(section, depth)| outline(section, depth)).collect();
+    if variables.is_too_deep
+        && let Some(part) = parts.iter().find(|it| is_variable(it))
+    {
+        context.sources.exceed(ErrorKind::ReferenceLimit, part.span);
     }
+    let part_spans: Vec<_> = parts.iter().map(|it| it.span).chain([provider.span]).collect();
     let [provider, functions, resources, constructs] =
         [provider, functions, resources, constructs].map(merged);
     let mut template = Template::new(&resources, variables.origins, context);
+    // A whole section, resource, function or event that differs by stage can change any queue.
+    for span in part_spans {
+        template.note_overrides(Inputs::ANY_CONSUMER, span);
+    }
     let provider = template.resolve(&provider);
     template.find_dlqs(&provider, false);
     for function in functions.members() {

@@ -1,13 +1,16 @@
 //! Resolves `${source:address, fallback}` variables, for a deployment without options or environment variables.
 
+use super::stages::Stages;
 use crate::input::relevance::base_name;
 use crate::input::source::{Documents, FileId, SourceFile, Span};
 use crate::model::caveat::{ENV_FALLBACK, PARAMETER_DEFAULT, STAGE};
 use crate::readers::Context;
-use crate::readers::cloudformation::Origins;
+use crate::readers::cloudformation::{Origins, answered};
 use crate::tree::{DEEPEST, Member, Node, Value, number};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+
+pub(super) const SOURCE_QUOTES: [char; 2] = ['"', '\''];
 
 pub(super) struct Variables<'a> {
     root: &'a Node,
@@ -17,6 +20,8 @@ pub(super) struct Variables<'a> {
     /// The included files that are a part of this service, and are not deployed by themselves.
     pub(super) parts: Vec<FileId>,
     pub(super) origins: Origins,
+    /// If it is set, each value is compared with those of the other stages.
+    pub(super) stages: Option<Stages<'a>>,
     /// Whether a variable was left unresolved because its references are circular, or nested too deeply.
     pub(super) is_too_deep: bool,
 }
@@ -31,7 +36,7 @@ enum Missing {
 }
 
 /// Splits at the first delimiter outside quotes, braces and parentheses.
-fn split_outer(text: &str, delimiter: char) -> Option<(&str, &str)> {
+pub(super) fn split_outer(text: &str, delimiter: char) -> Option<(&str, &str)> {
     let (mut depth, mut quote) = (0_usize, None);
     text.split_once(|it: char| {
         match it {
@@ -46,6 +51,16 @@ fn split_outer(text: &str, delimiter: char) -> Option<(&str, &str)> {
     })
 }
 
+/// Where a stage defines a parameter, in the order of precedence.
+pub(super) fn parameter_addresses(stage: &str, name: &str) -> [String; 2] {
+    [format!("stages.{stage}.params.{name}"), format!("params.{stage}.{name}")]
+}
+
+/// Whether `file()` reads a file without running it.
+pub(super) fn is_data_file(file: &SourceFile) -> bool {
+    matches!(file.extension(), Some("yml" | "yaml" | "json"))
+}
+
 impl<'a> Variables<'a> {
     pub(super) fn new(root: &'a Node, file: &'a SourceFile, context: Context<'a>) -> Self {
         Variables {
@@ -55,15 +70,19 @@ impl<'a> Variables<'a> {
             included: BTreeMap::new(),
             parts: Vec::new(),
             origins: Origins::default(),
+            stages: None,
             is_too_deep: false,
         }
     }
 
     pub(super) fn resolve(&mut self, node: &Node, depth: u32) -> Node {
+        let mark = self.origins.trail.mark();
         let value = match &node.value {
             Value::Text(text) if text.contains("${") => {
                 let before = self.origins.defaults_used.len();
+                self.origins.trail.recall(node.span);
                 let result = self.interpolate(text, node.span, depth);
+                self.origins.trail.record(node.span, mark);
                 return self.origins.substitute(node.span, result, before);
             }
             Value::List(items) => Value::List(items.iter().map(|it| self.resolve(it, depth + 1)).collect()),
@@ -77,6 +96,9 @@ impl<'a> Variables<'a> {
             }
             value => value.clone(),
         };
+        // The parts of a list or a map have their own records.
+        self.origins.trail.forget_since(mark);
+        self.origins.trail.recall(node.span);
         Node { value, span: node.span }
     }
 
@@ -86,7 +108,7 @@ impl<'a> Variables<'a> {
         while let Some((before, tail)) = rest.split_once("${")
             && let Some((expression, after)) = split_outer(tail, '}')
         {
-            let value = match self.variable(expression, span, depth + 1) {
+            let value = match self.compared_variable(expression, span, depth + 1) {
                 Some(value) if expression.len() + "${}".len() == text.len() => return value,
                 value => value.and_then(|it| it.interpolated()),
             };
@@ -94,6 +116,29 @@ impl<'a> Variables<'a> {
             rest = after;
         }
         Node { value: Value::Text(result + rest), span }
+    }
+
+    /// Resolves a variable, and notes if another stage gives it another value.
+    fn compared_variable(&mut self, expression: &str, span: Span, depth: u32) -> Option<Node> {
+        let (mark, defaults_before) = (self.origins.trail.mark(), self.origins.defaults_used.len());
+        let value = self.variable(expression, span, depth)?;
+        let name = split_outer(expression, ',').map_or(expression, |it| it.0).trim();
+        let answer = self.context.answers.value(name);
+        let may_vary = answer.is_some() || self.origins.defaults_used.len() > defaults_before;
+        let Some(stages) = self.stages.as_mut().filter(|_| may_vary) else { return Some(value) };
+        let found = stages.candidates(expression, span);
+        let candidates: Vec<_> = found.values.iter().collect();
+        if let Some(answer) = answer {
+            self.origins.trail.forget_since(mark);
+            return Some(answered(answer, &candidates, span));
+        }
+        if found.is_selected {
+            // Every candidate is compared, so it no longer matters which one a stage selects.
+            self.origins.trail.forget_since(mark);
+            self.origins.trail.recall(value.span);
+            self.origins.trail.compare(name, &value, &candidates, self.context.sources);
+        }
+        Some(value)
     }
 
     fn variable(&mut self, expression: &str, span: Span, depth: u32) -> Option<Node> {
@@ -121,7 +166,7 @@ impl<'a> Variables<'a> {
 
     fn source(&mut self, written: &str, span: Span, depth: u32) -> Result<Node, Missing> {
         let new = |value| Ok(Node { value, span });
-        let resolved = self.interpolate(written.trim_matches(['"', '\'']), span, depth);
+        let resolved = self.interpolate(written.trim_matches(SOURCE_QUOTES), span, depth);
         if written.starts_with(['"', '\'', '$']) || resolved.truth().is_some() {
             return Ok(resolved);
         }
@@ -141,10 +186,9 @@ impl<'a> Variables<'a> {
             ("self", address) => self.look_up(self.root, address.trim(), depth),
             ("opt" | "env", _) => Err(Missing::Unset),
             ("param", name) => {
-                let places = ["${sls:stage}", "default"].map(|it| {
-                    [format!("self:stages.{it}.params.{name}"), format!("self:params.{it}.{name}")]
-                });
-                let mut values = places.iter().flatten().map(|it| self.source(it, span, depth + 1));
+                let places = ["${sls:stage}", "default"].map(|stage| parameter_addresses(stage, name));
+                let mut values =
+                    places.iter().flatten().map(|it| self.source(&format!("self:{it}"), span, depth + 1));
                 values.find(|it| !matches!(it, Err(Missing::Unset))).unwrap_or(Err(Missing::Unset))
             }
             ("construct", address) => {
@@ -161,7 +205,7 @@ impl<'a> Variables<'a> {
     fn include(&mut self, source: &str, address: &str) -> Option<Rc<Documents>> {
         let (sources, path) = (self.context.sources, source.strip_prefix("file(")?.strip_suffix(')')?);
         let file = sources.find(self.file, path.trim_matches([' ', '"', '\'']))?;
-        let documents = matches!(file.extension()?, "yml" | "yaml" | "json")
+        let documents = is_data_file(file)
             .then(|| Rc::clone(self.included.entry(file.id).or_insert_with(|| sources.documents(file))))?;
         let has = |key| documents.roots.iter().any(|it| it.get(key).is_some());
         let is_service =

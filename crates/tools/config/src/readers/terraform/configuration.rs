@@ -2,7 +2,7 @@
 
 use super::files::{self, Module};
 use super::resource::{Arguments, FUNCTION, Guard, MAPPING, QUEUE, Resource, Site, names_dlq};
-use super::variable_files::{self, Override};
+use super::variable_files;
 use crate::Caveat;
 use crate::error::{ErrorKind, MAX_NESTING};
 use crate::input::source::{FileId, Span};
@@ -13,6 +13,7 @@ use crate::parse::expression::{
 use crate::parse::hcl::{Attribute, Block, Body};
 use crate::readers::Context;
 use crate::readers::aws::{RETENTION, TIMEOUT, VISIBILITY, is_new_input, is_setting};
+use crate::readers::overrides::{Override, Overrides, Switch};
 use crate::tree::{Member, Node, Value};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -84,14 +85,8 @@ struct Configuration<'a> {
     /// The variables that turn off an event source mapping.
     absent_consumers: Assumed,
     switches: Vec<Switch>,
+    overrides: Overrides,
     limit: Option<(ErrorKind, Span)>,
-}
-
-/// An overridden variable that decides whether a block which the rules read has instances.
-pub(super) struct Switch {
-    pub(super) variable: String,
-    pub(super) address: String,
-    pub(super) span: Span,
 }
 
 /// A root module with its local modules expanded.
@@ -102,6 +97,8 @@ pub(super) struct Expansion<'a> {
     /// The variables that turn off an event source mapping.
     pub(super) absent_consumers: Vec<Caveat>,
     pub(super) switches: Vec<Switch>,
+    /// The overridden variables that were used, by address.
+    pub(super) overrides: Overrides,
     /// The limit that cut the expansion short, and the root module's block that reached it.
     pub(super) limit: Option<(ErrorKind, Span)>,
 }
@@ -122,6 +119,7 @@ pub(super) fn expand<'a>(
         assumed: Assumed::default(),
         absent_consumers: Assumed::default(),
         switches: Vec::new(),
+        overrides: Overrides::new(),
         limit: None,
     };
     let mut instances = Vec::new();
@@ -135,8 +133,8 @@ pub(super) fn expand<'a>(
         .iter()
         .map_while(|it| configuration.limit.is_none().then(|| configuration.resource(it)))
         .collect();
-    let Configuration { trace, absent_consumers, switches, limit, .. } = configuration;
-    Expansion { resources, trace, absent_consumers: absent_consumers.caveats(), switches, limit }
+    let Configuration { trace, absent_consumers, switches, overrides, limit, .. } = configuration;
+    Expansion { resources, trace, absent_consumers: absent_consumers.caveats(), switches, overrides, limit }
 }
 
 pub(super) fn kind(block: &Block) -> &str {
@@ -429,8 +427,10 @@ impl<'a> Configuration<'a> {
         let given = given.filter(|it| is_nullable || it.value != Value::Null);
         let caveat = if given.is_some() { TFVARS_VALUE } else { PARAMETER_DEFAULT };
         let path = format!("var.{name}");
-        if frame.module.overrides.contains_key(&path) {
-            self.assumed.extend(&Assumed(vec![Rc::new(OVERRIDDEN_VARIABLE.about(&path))]));
+        if let Some(other) = frame.module.overrides.get(&path) {
+            let address = format!("{}{path}", frame.prefix);
+            self.assumed.extend(&Assumed(vec![Rc::new(OVERRIDDEN_VARIABLE.about(&address))]));
+            self.overrides.insert(address, other.clone());
         }
         let mut node = given.or_else(|| Some(self.evaluate(frame, &Vec::new(), declared("default")?)))?;
         if frame.call.is_none() {
@@ -511,12 +511,13 @@ struct Names<'s, 'a> {
 impl Scope for Names<'_, '_> {
     fn look_up(&mut self, root: &str, name: &str, span: Span) -> Rc<Node> {
         let (frame, path) = (self.frame, format!("{root}.{name}"));
+        let address = format!("{}{path}", frame.prefix);
         if frame.module.overrides.get(&path).is_some_and(Override::is_boolean)
-            && let Some(answer) = self.configuration.context.answers.value(&path)
+            && let Some(answer) = self.configuration.context.answers.value(&address)
         {
             return Rc::new(Node { value: Value::Bool(answer != 0), span });
         }
-        self.configuration.memoize(format!("{}{path}", frame.prefix), span, |configuration| match root {
+        self.configuration.memoize(address, span, |configuration| match root {
             "var" => configuration.variable(frame, name),
             "local" => Some(configuration.evaluate(frame, &Vec::new(), frame.module.locals.get(name)?)),
             _ => {

@@ -1,11 +1,11 @@
 //! Divides files into modules and root configurations, and parses a module's files into one body.
 
 use super::json_syntax;
-use super::variable_files::Override;
 use crate::collect::CollectTree as _;
 use crate::error::Error;
-use crate::input::source::{FileId, SourceFile, Sources, Span, rootless};
+use crate::input::source::{FileId, SourceFile, Sources, Span, directory_of, rootless};
 use crate::parse::hcl::{self, Block, Body};
+use crate::readers::overrides::Overrides;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A file's role in its directory, in the order in which Terraform loads files.
@@ -21,8 +21,8 @@ enum Role {
     Standalone,
 }
 
-fn role(file: &SourceFile) -> Role {
-    let name = file.name.rsplit(['/', '\\']).next().unwrap_or_default();
+fn role(path: &str) -> Role {
+    let name = path.rsplit(['/', '\\']).next().unwrap_or_default();
     match name.trim_end_matches(".json").rsplit_once('.') {
         Some((stem, "tf" | "tofu")) if stem.rsplit('_').next() == Some("override") => Role::Override,
         Some((_, "tf" | "tofu")) => Role::Configuration,
@@ -34,31 +34,35 @@ fn role(file: &SourceFile) -> Role {
 }
 
 pub(super) fn directory(file: &SourceFile) -> String {
-    rootless(file.directory())
+    directory_of(&file.name)
 }
 
-pub(super) fn module_directories(sources: &Sources) -> BTreeSet<String> {
-    sources.files().iter().filter(|it| role(it) == Role::Configuration).map(directory).collect_tree()
+pub(crate) fn module_directories<'a>(names: impl Iterator<Item = &'a str>) -> BTreeSet<String> {
+    names.filter(|it| role(it) == Role::Configuration).map(directory_of).collect_tree()
 }
 
-/// The variable files that Terraform loads only with `-var-file`, because of their name or their directory.
-pub(crate) fn unused_variable_files(sources: &Sources) -> impl Iterator<Item = &SourceFile> {
-    let modules = module_directories(sources);
-    sources.files().iter().filter(move |file| match role(file) {
+/// Whether Terraform loads a variable file only with `-var-file`, because of its name or its directory.
+pub(crate) fn is_unused_variable_file(name: &str, modules: &BTreeSet<String>) -> bool {
+    match role(name) {
         Role::OptionalVariables => true,
-        Role::Variables | Role::AutoVariables => !modules.contains(&directory(file)),
+        Role::Variables | Role::AutoVariables => !modules.contains(&directory_of(name)),
         _ => false,
-    })
+    }
+}
+
+pub(crate) fn unused_variable_files(sources: &Sources) -> impl Iterator<Item = &SourceFile> {
+    let modules = module_directories(sources.files().iter().map(|it| it.name.as_str()));
+    sources.files().iter().filter(move |it| is_unused_variable_file(&it.name, &modules))
 }
 
 /// The `source` of a module call, which is always a literal.
-pub(super) fn source<'a>(call: &Block, sources: impl Fn(FileId) -> &'a str) -> &'a str {
+pub(crate) fn source<'a>(call: &Block, sources: impl Fn(FileId) -> &'a str) -> &'a str {
     let span = call.body.attribute("source").map(|it| it.expression);
     span.and_then(|it| sources(it.file).get(it.from..it.to)).unwrap_or_default().trim_matches('"')
 }
 
 /// The directory of a local module.
-pub(super) fn resolve(caller: &str, source: &str) -> Option<String> {
+pub(crate) fn resolve(caller: &str, source: &str) -> Option<String> {
     source.starts_with('.').then(|| rootless(&format!("{caller}/{source}")))
 }
 
@@ -67,7 +71,7 @@ pub(super) fn projects(files: Vec<&SourceFile>) -> Vec<Vec<&SourceFile>> {
     let mut projects = Vec::new();
     let mut modules = BTreeMap::<_, (Vec<_>, BTreeSet<_>)>::new();
     for file in files {
-        if role(file) == Role::Standalone {
+        if role(&file.name) == Role::Standalone {
             projects.push(vec![file]);
             continue;
         }
@@ -101,9 +105,10 @@ pub(super) fn projects(files: Vec<&SourceFile>) -> Vec<Vec<&SourceFile>> {
     projects
 }
 
-pub(super) fn parse(file: &SourceFile) -> Result<Body, Error> {
+pub(crate) fn parse(file: &SourceFile) -> Result<Body, Error> {
     let is_json = file.text().trim_start().starts_with('{');
-    let has_variables = matches!(role(file), Role::Variables | Role::AutoVariables | Role::OptionalVariables);
+    let has_variables =
+        matches!(role(&file.name), Role::Variables | Role::AutoVariables | Role::OptionalVariables);
     if is_json { json_syntax::read(file, has_variables) } else { hcl::read(file) }
         .map_err(|it| it.in_file(file))
 }
@@ -118,8 +123,8 @@ pub(super) struct Module {
     pub(super) locals: BTreeMap<String, hcl::Attribute>,
     /// The values of the variable files that Terraform loads automatically.
     pub(super) inputs: BTreeMap<String, hcl::Attribute>,
-    /// The variables, as `var.NAME`, to which any other variable file gives another value. Only a root module has them.
-    pub(super) overrides: BTreeMap<String, Override>,
+    /// The variables, as `var.NAME`, to which any other variable file gives another value.
+    pub(super) overrides: Overrides,
 }
 
 impl Module {
@@ -170,7 +175,8 @@ impl Module {
 
 /// Parses a project's modules, by directory.
 pub(super) fn load(files: &[&SourceFile]) -> Result<BTreeMap<String, Module>, Error> {
-    let sorted: BTreeMap<_, _> = files.iter().map(|it| ((role(it), &it.name, it.id), it)).collect_tree();
+    let sorted: BTreeMap<_, _> =
+        files.iter().map(|it| ((role(&it.name), &it.name, it.id), it)).collect_tree();
     let mut modules = BTreeMap::<_, Module>::new();
     for ((role, ..), file) in sorted.into_iter().filter(|(key, _)| key.0 != Role::OptionalVariables) {
         let (body, module) = (parse(file)?, modules.entry(directory(file)).or_default());
@@ -182,6 +188,6 @@ pub(super) fn load(files: &[&SourceFile]) -> Result<BTreeMap<String, Module>, Er
     Ok(modules)
 }
 
-pub(super) fn text(sources: &Sources, span: Span) -> &str {
+pub(crate) fn text(sources: &Sources, span: Span) -> &str {
     sources.text(span.file).get(span.from..span.to).unwrap_or_default()
 }

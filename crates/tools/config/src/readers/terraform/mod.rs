@@ -13,8 +13,9 @@ mod variable_files;
 
 pub(crate) use borrowed_dlqs::find as find_shared_dlqs;
 pub(crate) use files::unused_variable_files;
-pub(crate) use variable_files::VariableFiles;
+pub(super) use files::{is_unused_variable_file, module_directories, parse, resolve, source, text};
 
+use super::overrides::{self, Overrides, Switch};
 use super::{Context, Reader, Scope};
 use crate::error::Error;
 use crate::input::relevance::mentions_queue;
@@ -22,7 +23,7 @@ use crate::input::source::SourceFile;
 use crate::model::QueueModel;
 use crate::readers::aws::Inputs;
 use crate::tree::Node;
-use configuration::{Expansion, Switch};
+use configuration::Expansion;
 use std::collections::BTreeMap;
 
 /// How many values an evaluation may create, in addition to one per byte of input.
@@ -52,17 +53,16 @@ fn read(files: &[&SourceFile], context: &Context) -> Result<Vec<QueueModel>, Err
         return Ok(Vec::new());
     }
     let root = files::directory(first);
-    if let Some(module) = modules.get_mut(&root) {
-        module.overrides = variable_files::overrides(module, &root, context.sources);
+    for (directory, module) in &mut modules {
+        let applicable = context.variable_files.of_module(directory, *directory == root);
+        module.overrides = variable_files::overrides(module, &applicable, context.sources);
     }
-    let (mut found, mut switches) = models(&modules, &root, files, context);
+    let (mut found, mut switches, mut overridden) = models(&modules, &root, files, context);
     // A reusable module may create its queues only from a collection that a caller passes.
     if found.is_empty() && modules.get_mut(&root).is_some_and(|it| it.require_collections(context.sources)) {
-        (found, switches) = models(&modules, &root, files, context);
+        (found, switches, overridden) = models(&modules, &root, files, context);
     }
-    if let Some(module) = modules.get(&root) {
-        variable_files::ask(&mut found, &switches, &module.overrides);
-    }
+    overrides::ask(&mut found, &switches, &overridden);
     Ok(found)
 }
 
@@ -81,14 +81,14 @@ fn models(
     root: &str,
     files: &[&SourceFile],
     context: &Context,
-) -> (Vec<QueueModel>, Vec<Switch>) {
-    let Expansion { mut resources, trace, absent_consumers, switches, limit } =
+) -> (Vec<QueueModel>, Vec<Switch>, Overrides) {
+    let Expansion { mut resources, trace, absent_consumers, switches, overrides, limit } =
         configuration::expand(modules, root, budget(files), *context);
     if let Some((limit, span)) = limit {
         if files.iter().copied().any(may_have_queue) {
             context.sources.exceed(limit, span);
         }
-        return (Vec::new(), Vec::new());
+        return (Vec::new(), Vec::new(), Overrides::new());
     }
     let shared = fixes::shared_definitions(&resources, trace.operands);
     remote::add_resources(&mut resources);
@@ -96,5 +96,6 @@ fn models(
     if !absent_consumers.is_empty() {
         stack.inputs.add(Inputs::ANY_CONSUMER, absent_consumers);
     }
-    (stack.models_with(context, Some(&fixes::Fixes { sources: context.sources, origins, shared })), switches)
+    let editor = fixes::Fixes { sources: context.sources, origins, shared };
+    (stack.models_with(context, Some(&editor)), switches, overrides)
 }

@@ -1,0 +1,57 @@
+//! Recognizes CloudFormation's parameter files by their structure, and lists their values.
+
+use super::{Assignment, is_document, may_be_template};
+use crate::Input;
+use crate::input::relevance::searchable_text;
+use crate::input::source::{SourceFile, Sources};
+use crate::tree::Node;
+
+const KEY: &str = "ParameterKey";
+
+pub(super) fn is_parameter_file(input: &Input) -> bool {
+    if !is_document(input) {
+        return false;
+    }
+    let text = searchable_text(input);
+    let is_list_of_pairs = text.trim_start().starts_with('[') && text.contains('=');
+    let has_keyword = [KEY, "Parameters", "parameters"].iter().any(|it| text.contains(it));
+    if may_be_template(&text) || !(has_keyword || is_list_of_pairs) {
+        return false;
+    }
+    let mut sources = Sources::default();
+    // The file's own unit reports why it cannot be decoded.
+    _ = sources.add(input);
+    sources.files().iter().any(|file| !assignments(file, &sources).is_empty())
+}
+
+pub(super) fn assignments(file: &SourceFile, sources: &Sources) -> Vec<Assignment> {
+    let documents = sources.documents(file);
+    // A deployment script may fill in placeholders first.
+    if documents.error.is_some() && file.text().contains(KEY) {
+        return Assignment::of_each_word(file);
+    }
+    let mut assignments = Vec::new();
+    for root in &documents.roots {
+        let section = root.get("Parameters").or(root.get("parameters"));
+        assignments.extend(section.unwrap_or(root).items().iter().filter_map(of_item));
+        // CodePipeline's template configuration and Git sync's deployment file have a map.
+        for member in section.map_or(&[][..], Node::members).iter().filter(|it| !it.node.is_map()) {
+            assignments.push(Assignment::new(
+                &member.name,
+                member.node.interpolated().as_deref(),
+                member.node.span,
+            ));
+        }
+    }
+    assignments
+}
+
+/// An item of the AWS CLI's lists: an object with `ParameterKey`, or `NAME=VALUE`.
+fn of_item(item: &Node) -> Option<Assignment> {
+    if let Some(name) = item.get(KEY) {
+        let value = item.get("ParameterValue").and_then(Node::interpolated);
+        return Some(Assignment::new(name.text()?, value.as_deref(), item.span));
+    }
+    let (name, value) = item.text()?.split_once('=')?;
+    name.chars().all(char::is_alphanumeric).then(|| Assignment::new(name, Some(value), item.span))
+}
