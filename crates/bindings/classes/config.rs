@@ -67,9 +67,12 @@ impl ConfigAnalyzer {
         Ok(ConfigAnalyzer { files, options, outcome })
     }
 
-    /// The Terraform that a share link encodes, if the link is valid.
-    pub fn text_of(link: &str) -> Option<String> {
-        config::text_of(link)
+    /// What a share link opens, as a `SharedConfig`; nothing if the link is invalid.
+    ///
+    /// # Errors
+    /// Only if JavaScript cannot allocate.
+    pub fn open_link(link: &str) -> Result<JsValue, Error> {
+        to_js(&config::open_link(link))
     }
 
     /// The size limit in bytes for a file that begins with the bytes `start`.

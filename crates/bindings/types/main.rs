@@ -110,6 +110,7 @@ fn periodic(to: &mut Declarations) {
 fn config(to: &mut Declarations) {
     to.add::<::config::Analysis>();
     to.add::<::config::Options>();
+    to.add::<::config::SharedConfig>();
     to.add::<config::ConfigScreen<'static>>();
 }
 

@@ -178,6 +178,23 @@ test('line numbers stay beside their lines after a long paste', async ({ page, o
   await expect.poll(() => field.evaluate((area) => area.scrollTop - (area.previousElementSibling?.scrollTop ?? 0))).toBe(0);
 });
 
+test('a Share link opens with the findings that an answer added', async ({ page, opened }) => {
+  const { field, result, button } = parts(page);
+  await opened();
+  await replace(field, 'resource "aws_sqs_queue" "orders" {\n  visibility_timeout_seconds = 60\n}\n');
+  await page.getByRole('textbox', { name: 'longest run time' }).fill('90');
+  await page.keyboard.press('Enter');
+  const rules = result.locator('.findings > li > button code');
+  await expect(rules).toHaveText(['no_letters', 'run_outlives_lease']);
+  await button(en.actions.share).click();
+  const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue();
+  await opened(new URL(link).hash.slice(1));
+  await expect(field).toHaveValue(/"aws_sqs_queue" "queue"/);
+  await expect(rules).toHaveText(['no_letters', 'run_outlives_lease']);
+  await expect(field).not.toHaveValue(/lambda/);
+  await expect(page.getByText('longest_run=90')).toBeVisible();
+});
+
 test('a value that a SAM config overrides is named, and an answer settles it', async ({ page, opened }) => {
   const { status } = parts(page);
   await opened();

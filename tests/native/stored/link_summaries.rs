@@ -244,9 +244,23 @@ pub(super) fn drill_result(link: &str) -> Result<String, LinkFault> {
     ))
 }
 
+/// The settings, and then the answers and the assumed times in seconds.
+pub(super) fn config_settings_and_answers(address: &str) -> Result<String, LinkFault> {
+    let shared = config::open_link(fragment(address)).ok_or(LinkFault::Broken)?;
+    let answers: Vec<_> = shared.answers.iter().map(|(id, answer)| format!("{id}={answer}")).collect();
+    Ok(format!(
+        "{} | {} | outage {} review {} throttling {}",
+        config_settings(address)?,
+        answers.join(", "),
+        shared.outage_seconds,
+        shared.dlq_review_seconds,
+        shared.throttling_seconds
+    ))
+}
+
 /// The settings in the Terraform that the config checker shows.
 pub(super) fn config_settings(address: &str) -> Result<String, LinkFault> {
-    let terraform = config::text_of(fragment(address)).ok_or(LinkFault::Broken)?;
+    let terraform = config::open_link(fragment(address)).ok_or(LinkFault::Broken)?.text;
     // References between resources, and the wrapper of the redrive policy, carry no value from the link.
     let is_setting = |line: &&str| line.contains(" = ") && !line.contains("= aws_") && !line.ends_with('{');
     Ok(terraform.lines().map(str::trim).filter(is_setting).collect::<Vec<_>>().join("; "))

@@ -35,6 +35,7 @@ link_tests! {
     patterns_2_guarantees: "patterns/2/guarantees.tsv" => patterns_guarantees,
     periodic_1_days: "periodic/1/days.tsv" => periodic_day,
     settings_1_settings: "settings/1/settings.tsv" => config_settings,
+    settings_2_answers: "settings/2/answers.tsv" => config_settings_and_answers,
     timers_1_verdicts: "timers/1/verdicts.tsv" => timers_verdicts,
     workflow_1_manual_fix: "workflow/1/manual-fix.tsv" => workflow_verdict,
     workflow_1_runs: "workflow/1/runs.tsv" => workflow_run,

@@ -98,7 +98,8 @@ pub struct QueueReport {
     pub margins: Margins,
     /// The edits that would save the user's overrides of [`Adjustable`] settings.
     pub adjustments: Vec<Fix>,
-    /// A share link with the numeric settings only. `None` if the queue is not on AWS or one of the settings is unknown.
+    /// A share link with only numeric settings, answers and assumed times. `None` if the queue is not on AWS, or if the link
+    /// would not open with the same findings.
     pub link: Option<String>,
     /// What its result assumed or did not check.
     #[serde(skip_serializing_if = "Vec::is_empty")]

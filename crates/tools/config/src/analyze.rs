@@ -2,7 +2,7 @@
 
 use crate::check::checker::Checker;
 use crate::check::order::Searches;
-use crate::check::unknowns;
+use crate::check::{links, unknowns};
 use crate::error::SyntaxError;
 use crate::fixes::autofix::check_and_verify;
 use crate::fixes::snapshot::Snapshot;
@@ -20,7 +20,10 @@ use crate::readers::{
 };
 use crate::suppress::filter;
 use crate::suppress::filter::Samples;
-use crate::{Analysis, Answers, Baseline, Bounds, Error, ErrorKind, Input, Rule, Severity, is_candidate};
+use crate::{
+    Analysis, Answers, Baseline, Bounds, Error, ErrorKind, Input, QueueReport, Rule, Severity, is_candidate,
+    open_link,
+};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -288,9 +291,22 @@ impl<'a> Engine<'a> {
         Ok(all)
     }
 
-    /// Adds a warning for each unused answer, or fails if an answer's ID matches no question.
-    pub(crate) fn validate(&self, mut analysis: Analysis) -> Result<Analysis, Error> {
+    /// The queue that a share link opens, checked as its receiver would.
+    pub(crate) fn check_link(&mut self, link: &str) -> Option<QueueReport> {
+        let shared = open_link(link)?;
+        let options = shared.options();
+        let mut receiver = Engine::new(&options, self.regex).ok()?;
+        receiver.omits_previews = true;
+        receiver.searches = std::mem::take(&mut self.searches);
+        let mut analysis = receiver.check(&[Input::new("main.tf", shared.text.as_bytes())]);
+        self.searches = receiver.searches;
+        analysis.queues.pop()
+    }
+
+    /// Verifies the share links, and adds a warning for each unused answer. Fails if an answer's ID matches no question.
+    pub(crate) fn validate(&mut self, mut analysis: Analysis) -> Result<Analysis, Error> {
         analysis.warnings.extend(answers::validate(&self.answers)?);
+        links::withhold_misleading(&mut analysis.queues, self);
         Ok(analysis)
     }
 }

@@ -57,7 +57,7 @@ pub use input::layout::is_test_path;
 pub use input::references::referenced_files;
 pub use input::relevance::{has_template_extension, is_candidate, is_relevant, names_queue_system};
 pub use input::source::{Location, MAX_FILE_SIZE, MAX_PLAN_SIZE, size_limit};
-pub use link::text_of;
+pub use link::{SharedConfig, open_link};
 pub use model::caveat::Caveat;
 pub use model::setting::SettingId;
 pub use readers::pattern::{RegexEngine, RegexMatcher};

@@ -5,6 +5,7 @@ mod brokers;
 mod claims;
 mod engine;
 mod jobs;
+mod links;
 mod program;
 mod settings;
 mod terraform;

@@ -297,7 +297,7 @@ export type OpenQuestion = {
   kind: AnswerKind;
   /** The name of the missing config value; `None` for a question about run-time behavior. */
   missing: string | null;
-  /** The source code that makes the value unknown. */
+  /** The source code that makes the value unknown, or that gives it another one. */
   location?: Location;
   /** The answers that would add findings. */
   consequences: Array<Consequence>;
@@ -332,7 +332,10 @@ export type QueueReport = {
   margins: Margins;
   /** The edits that would save the user's overrides of [`Adjustable`] settings. */
   adjustments: Array<Fix>;
-  /** A share link with the numeric settings only. `None` if the queue is not on AWS or one of the settings is unknown. */
+  /**
+   * A share link with only numeric settings, answers and assumed times. `None` if the queue is not on AWS, or if the link
+   * would not open with the same findings.
+   */
   link: string | null;
   /** What its result assumed or did not check. */
   caveats?: Array<Caveat>;
@@ -374,6 +377,20 @@ export type SettingId =
 
 /** How serious a diagnostic is, in ascending order. */
 export type Severity = 'note' | 'warning' | 'error';
+
+/** What a share link opens. */
+export type SharedConfig = {
+  /** Terraform with generic resource names. */
+  text: string;
+  /** The sender's answers, by question ID. */
+  answers: Array<[string, number]>;
+  /** As in [`Options`]. */
+  outage_seconds: number;
+  /** As in [`Options`]. */
+  dlq_review_seconds: number;
+  /** As in [`Options`]. */
+  throttling_seconds: number;
+};
 
 /** One step of a trace. */
 export type Step = {

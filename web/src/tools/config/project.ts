@@ -1,5 +1,5 @@
 // What the user gave the checker. A project is immutable, so Undo keeps earlier ones as they are.
-import type { ConfigOptions, FileChange } from '../../core/types/config.ts';
+import type { ConfigOptions, FileChange, SharedConfig } from '../../core/types/config.ts';
 import { example } from './example.ts';
 
 export interface SourceFile {
@@ -32,11 +32,25 @@ export const newProject = (files: SourceFile[], hours = defaultHours): Project =
 
 export const exampleProject = newProject([{ name: '', text: example }]);
 
+const HOUR_SECONDS = 3600;
+
+export function sharedProject(shared: SharedConfig): Project {
+  const hours = {
+    outage: shared.outage_seconds / HOUR_SECONDS,
+    review: shared.dlq_review_seconds / HOUR_SECONDS,
+    throttling: shared.throttling_seconds / HOUR_SECONDS,
+  };
+  return { ...newProject([{ name: '', text: shared.text }], hours), answers: Object.fromEntries(shared.answers) };
+}
+
+/** A link from the CLI can have a part of an hour. */
+const toSeconds = (hours: number): number => Math.round(hours * HOUR_SECONDS);
+
 export const toOptions = ({ files, answers, hours }: Project): Partial<ConfigOptions> => ({
   answers,
-  outage_seconds: hours.outage * 3600,
-  dlq_review_seconds: hours.review * 3600,
-  throttling_seconds: hours.throttling * 3600,
+  outage_seconds: toSeconds(hours.outage),
+  dlq_review_seconds: toSeconds(hours.review),
+  throttling_seconds: toSeconds(hours.throttling),
   discovered: files.filter((file) => file.isDiscovered).map((file) => file.name),
   roots: ['', ...files.filter((file) => !file.isDiscovered).map((file) => file.name)],
 });

@@ -1,10 +1,10 @@
 // The queue config checker's worker. It reads files, applies fixes and runs the check, and keeps no state.
 import source from 'core:config';
 import init, { ConfigAnalyzer } from 'bindings/config.js';
-import type { ConfigScreen } from '../../core/types/config.ts';
+import type { ConfigScreen, SharedConfig } from '../../core/types/config.ts';
 import type { ReportFormat, ReportOptions } from '../../core/types/report.ts';
 import { expose } from '../../core/worker-replies.ts';
-import { newProject, type Project, type SourceFile, splitLines, toOptions } from './project.ts';
+import { newProject, type Project, type SourceFile, sharedProject, splitLines, toOptions } from './project.ts';
 import type { Selection } from './selection.ts';
 
 /** What to do to the project before it is checked. A fix without a diagnostic writes the value in `overrides`. */
@@ -76,8 +76,8 @@ async function open({ files: selected, unreadable }: Selection, { hours }: Proje
 async function apply(change: Change, project: Project): Promise<Project | undefined> {
   if (change.kind === 'open') return open(change.selection, project);
   if (change.kind === 'link') {
-    const text = ConfigAnalyzer.text_of(change.link);
-    return text ? newProject([{ name: '', text }]) : undefined;
+    const shared: SharedConfig | null = ConfigAnalyzer.open_link(change.link);
+    return shared ? sharedProject(shared) : undefined;
   }
   const answers = { ...project.answers, ...change.overrides };
   const fixed = new Map<string, Uint8Array>(analyze({ ...project, answers }, (it) => it.apply_fix(change.queue, change.diagnostic)));

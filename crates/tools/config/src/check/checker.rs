@@ -50,7 +50,7 @@ impl Checker<'_> {
             system: self.system,
             location: self.locate(&model, None),
             status: QueueStatus::Clean,
-            link: is_aws(self.system).then(|| link::write(&settings)).flatten(),
+            link: if is_aws(self.system) { link::write(&model, self.context.bounds) } else { None },
             adjustments: adjustments.collect(),
             settings,
             diagnostics,

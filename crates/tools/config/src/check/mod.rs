@@ -2,6 +2,7 @@
 
 pub(crate) mod checker;
 pub(crate) mod bounds;
+pub(crate) mod links;
 pub(crate) mod order;
 pub(crate) mod replay;
 pub(crate) mod unknowns;

@@ -98,6 +98,7 @@ impl<'a> Case<'a> {
         model.aws.managed_key = self.queue.and_then(|it| self.index.unusable_key(it));
         model.aws.rejected_policy = known.redrive.rejected();
         model.aws.throws_in_batch = self.on_failure() == Some(OnFailure::Throws);
+        model.aws.has_function = self.function.is_some();
         model.aws.has_dlq_consumer = self.index.readers(known.dlq).next().is_some();
         model.measures = vec![
             (Hazard::RedeliveredWhileRunning, Measure::after(margins.run_doubled_after)),

@@ -102,6 +102,8 @@ pub(crate) enum Trigger {
 pub(crate) struct Details {
     pub(crate) out_of_range: Option<limits::OutOfRange>,
     pub(crate) trigger: Trigger,
+    /// The files define the function that consumes the queue.
+    pub(crate) has_function: bool,
     /// A function consumes the DLQ.
     pub(crate) has_dlq_consumer: bool,
     /// The handler throws part-way through a batch, and deletes no message itself.
