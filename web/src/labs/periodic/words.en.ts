@@ -154,7 +154,7 @@ export const words = {
       PostgreSQL: 'pg_try_advisory_lock admits one replica at a time, but a late one can take the released lock and repeat the job, so record finished runs and skip them. Unlike a lease, the lock lasts until it is released or the session ends. A UNIQUE constraint protects only the writes that commit together with the unique row, not an external call.',
       Resend: 'An email API that honors an Idempotency-Key header for 24 hours.',
       Kubernetes: 'Leader election with a Lease object provides no fencing: an old leader that resumes can still write.',
-      CronJob: 'In Kubernetes, concurrencyPolicy: Forbid skips a run while the previous one is still running. One scheduled time can still create two Jobs, so keep the job idempotent.',
+      CronJob: 'In Kubernetes, concurrencyPolicy: Forbid holds a run back while the previous one is still running. It then starts late, unless startingDeadlineSeconds has passed. One scheduled time can still create two Jobs, so keep the job idempotent.',
       Kafka: 'Each partition has one leader. The leader epoch fences a stale one.',
       systemd: 'RandomizedDelaySec adds jitter to a timer.',
     },

@@ -132,7 +132,7 @@ export const words: PeriodicText = {
       PostgreSQL: 'pg_try_advisory_lock ให้ replica รันได้ทีละตัว แต่ตัวที่มาช้าอาจได้ lock ที่ปลดแล้วและรันซ้ำ จึงต้องบันทึกและข้ามรอบที่เสร็จแล้ว ตัว lock ไม่หมดอายุเองแบบ lease แต่อยู่จนกว่าจะปลดหรือจบ session ส่วน UNIQUE constraint กันซ้ำได้เฉพาะการเขียนที่ commit พร้อมกับแถวนั้น ไม่ครอบคลุมการเรียกระบบภายนอก',
       Resend: 'API ส่งอีเมลที่รองรับ header Idempotency-Key และจำ key ไว้ 24 ชั่วโมง',
       Kubernetes: 'leader election ที่ใช้ Lease object ไม่มี fencing ดังนั้น leader ตัวเก่าที่กลับมาทำงานจึงยังเขียนข้อมูลได้',
-      CronJob: 'ใน Kubernetes ค่า concurrencyPolicy: Forbid จะข้ามรอบใหม่ขณะที่รอบก่อนยังไม่จบ แต่รอบเดียวก็ยังอาจสร้าง Job ได้ 2 ตัว งานจึงยังต้อง idempotent',
+      CronJob: 'ใน Kubernetes ค่า concurrencyPolicy: Forbid จะรอให้รอบก่อนจบแล้วจึงเริ่มรอบที่พลาดไป เว้นแต่จะเลย startingDeadlineSeconds แล้ว นอกจากนี้รอบเดียวก็ยังอาจสร้าง Job ได้ 2 ตัว งานจึงยังต้อง idempotent',
       Kafka: 'แต่ละ partition มี leader ตัวเดียว และใช้ leader epoch กัน leader ตัวเก่า',
       systemd: 'RandomizedDelaySec เพิ่ม jitter ให้ timer',
     },

@@ -69,7 +69,8 @@ export const words = {
       Kafka:
         'A consumer group has no built-in DLQ. Your consumer, or a Kafka Connect sink, writes the failed message to a dead-letter topic.',
       'Kafka Streams': 'Since 4.2, exception handlers can write to a DLQ topic (KIP-1034).',
-      'Kafka share groups': 'Since 4.4, rejected records and those over the delivery limit can go to a DLQ topic (KIP-1191).',
+      'Kafka share groups':
+        'Since 4.4, rejected records and those over the delivery limit can go to a DLQ topic (KIP-1191). The DLQ gets no body unless errors.deadletterqueue.copy.record.enable is true.',
     },
   },
 };

@@ -55,7 +55,8 @@ export const words: GuideWords = {
       RabbitMQ: 'quorum queue ส่งข้อความที่เกิน delivery-limit ไปยัง dead-letter exchange ถ้าไม่ได้ตั้ง exchange นี้ไว้ ข้อความจะถูกลบ',
       Kafka: 'consumer group ไม่มี DLQ ในตัว ต้องให้ consumer ของคุณหรือ sink ของ Kafka Connect เขียนข้อความที่ล้มเหลวลง dead-letter topic',
       'Kafka Streams': 'ตั้งแต่เวอร์ชัน 4.2 เป็นต้นไป exception handler เขียนลง DLQ topic ได้ (KIP-1034)',
-      'Kafka share groups': 'ตั้งแต่เวอร์ชัน 4.4 เป็นต้นไป record ที่ถูก reject หรือส่งครบจำนวนครั้งแล้วย้ายไป DLQ topic ได้ (KIP-1191)',
+      'Kafka share groups':
+        'ตั้งแต่เวอร์ชัน 4.4 เป็นต้นไป record ที่ถูก reject หรือส่งครบจำนวนครั้งแล้วย้ายไป DLQ topic ได้ (KIP-1191) แต่ record ใน DLQ จะไม่มี body เว้นแต่จะตั้ง errors.deadletterqueue.copy.record.enable เป็น true',
     },
   },
 };
