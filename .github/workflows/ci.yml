@@ -22,12 +22,12 @@ jobs:
         # Stages that need the same build share a job.
         stages: [lint, vectors native journey, judges databases, brokers, types wasm bench, page manual, site code tools, embed hosts browsers]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/toolchain
         with:
           cache-key: ${{ matrix.stages }}
       # `cargo xtask setup` installs RabbitMQ with it.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
           micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
@@ -36,7 +36,7 @@ jobs:
       - run: cargo xtask ci --full ${{ matrix.stages }}
       # Has the trace of each page test that was retried.
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-results-${{ matrix.stages }}
           path: test-results

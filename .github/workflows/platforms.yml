@@ -22,13 +22,13 @@ jobs:
         os: [windows-2022, macos-26]
         command: [test, build]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/toolchain
         with:
           cache-key: ${{ matrix.command }}
       # The oldest version that the README names. A runner's own may be older.
       - if: matrix.command == 'test'
-        uses: actions/setup-python@v5
+        uses: actions/setup-python@v7
         with:
           python-version: '3.11'
       - run: cargo xtask ${{ matrix.command }}

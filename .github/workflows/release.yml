@@ -21,7 +21,7 @@ jobs:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Install rustup in the container, and let git read the runner's checkout
         if: matrix.container
         run: |
@@ -34,7 +34,7 @@ jobs:
       - run: cargo xtask dist ${{ matrix.options }}
         env:
           DLQ_LAB_SITE: ${{ vars.DLQ_LAB_SITE }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.os }}
           path: dist/release
@@ -44,7 +44,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
       - name: Join the checksums and publish
         run: |
           cat -- */SHA256SUMS | sort -k 2 > SHA256SUMS
