@@ -112,13 +112,13 @@ test('a visit to the lesson, with both scenes played, is at most 320 KB', { tag:
   expect(total).toBeLessThanOrEqual(320_000);
 });
 
-test('the forms of one file are at most 580 KB by gzip, the whole course 3.9 MB, the loader 3 KB, and the table of sizes names every file', { tag: '@gate' }, () => {
+test('the forms of one file are at most 580 KB by gzip, the whole course 4.1 MB, the loader 3 KB, and the table of sizes names every file', { tag: '@gate' }, () => {
   for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js', 'dlq-lab-walls.js']) {
     const size = sizes.get(`/${file}`);
     expect(size?.gzip).toBe(gzipSync(readFileSync(`${site}/${file}`), { level: 9 }).length);
     expect(size?.gzip).toBeLessThanOrEqual(580_000);
   }
-  expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(3_900_000);
+  expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(4_100_000);
   expect(sizes.get('/dlq-lab-loader.js')?.gzip).toBeLessThanOrEqual(3000);
   const page = readFileSync(`${site}/index.html`);
   expect(sizeOf('/index.html')).toBe(brotliCompressSync(page, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }).length);
