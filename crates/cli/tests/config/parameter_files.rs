@@ -40,6 +40,8 @@ fn every_form_of_a_parameter_file_counts() {
         ),
         ("app/samconfig.toml", "parameter_overrides = [\n  \"Visibility=360\",\n  \"Visibility=3600\",\n]"),
         ("app/samconfig.toml", "parameter_overrides = \"ParameterKey=Visibility,ParameterValue=30\""),
+        ("app/samconfig.toml", "parameter_overrides = \"ParameterKey=Visibility, ParameterValue=30\""),
+        ("app/samconfig.yml", "parameter_overrides:\n  - ParameterKey: Visibility\n    ParameterValue: 30\n"),
         ("app/samconfig.toml", "parameter_overrides = \"file://prod.yaml\""),
         ("app/samconfig.yml", r#"{"parameter_overrides":{"Visibility":30}}"#),
         ("app/samconfig-prod.toml", "parameter_overrides = { Visibility = 30 }"),

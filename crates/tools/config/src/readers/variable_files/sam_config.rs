@@ -23,10 +23,11 @@ pub(super) fn assignments(file: &SourceFile) -> Vec<Assignment> {
         if line.trim_start().starts_with('#') {
             continue;
         }
-        if line.contains("file://") {
+        let line = SEPARATORS.iter().fold(line.replace("\\\"", "\""), |line, it| line.replace(it, "="));
+        // A `ParameterValue` that remains is not next to its key.
+        if line.contains("file://") || line.contains("ParameterValue") {
             assignments.push(Assignment::of_any_name(span));
         }
-        let line = SEPARATORS.iter().fold(line.replace("\\\"", "\""), |line, it| line.replace(it, "="));
         let parts: Vec<_> = line.split('=').collect();
         for [before, after] in parts.array_windows() {
             assignments.push(Assignment::new(last_word(before), Some(first_value(after)), span));
