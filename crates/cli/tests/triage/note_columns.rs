@@ -111,3 +111,13 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_report_without_a_header_is_refused_before_a_name_becomes_a_heading() {
+    for [other, id] in [["op-9", "op-1"], ["900", "1001"], ["ch_3Nx8", "ch_7Ab2"], ["INV009", "INV1"]] {
+        let charges = Charges::new(&[id]).with_report(format!("{other},Somchai,paid\n{id},Malee,failed\n"));
+        charges.run("--markdown").assert_prints(2, &["bad_join_header"]);
+    }
+    let with_digit = Charges::new(&["1001"]).with_report("ref1,status\n1001,failed\n");
+    with_digit.run("--markdown").assert_prints(1, &["`provider.status`"]);
+}

@@ -28,7 +28,7 @@ struct Line {
 
 impl Line {
     fn has_digits(&self) -> bool {
-        self.cells.iter().any(|cell| cell.contains(|it: char| it.is_ascii_digit()))
+        self.cells.iter().any(|cell| cell.contains(is_digit))
     }
 
     fn names_an_id(&self) -> bool {
@@ -41,6 +41,21 @@ pub(super) fn names_an_id(cell: &str) -> bool {
     let word = cell.rsplit([' ', '_', '-', '.']).next().unwrap_or_default();
     let is_camel_case = word.ends_with("Id") || word.ends_with("ID") && word.contains(char::is_lowercase);
     is_camel_case || ID_WORDS.iter().any(|it| it.eq_ignore_ascii_case(word))
+}
+
+/// Whether the heading of an ID column is one more of its IDs, as `op-9` is above `op-1`. The file then has no header.
+pub(super) fn is_like_an_id<'a>(heading: &str, mut ids: impl Iterator<Item = &'a str>) -> bool {
+    heading.contains(is_digit) && ids.any(|id| fixed_words(id).eq(fixed_words(heading)))
+}
+
+/// What the IDs of one series have in common: each word without its number, or nothing if digits are mixed into it.
+fn fixed_words(id: &str) -> impl Iterator<Item = &str> {
+    let words = id.split(|it: char| !it.is_alphanumeric()).map(|word| word.trim_end_matches(is_digit));
+    words.map(|word| if word.contains(is_digit) { "" } else { word })
+}
+
+fn is_digit(character: char) -> bool {
+    character.is_ascii_digit()
 }
 
 impl Layout {

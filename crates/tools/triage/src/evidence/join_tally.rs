@@ -3,6 +3,7 @@
 use crate::error::{Error, ErrorKind};
 use crate::evidence::join::{Join, MatchedRows};
 use crate::evidence::join_file::{QuotedCell, TableRow};
+use crate::evidence::join_header::is_like_an_id;
 use crate::evidence::near_miss::find_contradiction;
 use crate::evidence::options::Settings;
 use crate::evidence::path::{Target, has_row_path};
@@ -183,7 +184,8 @@ impl<'a> JoinTally<'a> {
     pub(crate) fn finish<'i>(mut self, ids: impl Iterator<Item = &'i str>) -> Result<JoinSummary, Error> {
         self.compare_unmatched_rows(ids);
         let join = self.join;
-        if self.lacks_header {
+        let row_ids = (0..join.row_count()).map(|row| join.id(row));
+        if self.lacks_header || is_like_an_id(&join.table.headings[join.id_column()], row_ids) {
             return Err(join.error(ErrorKind::JoinHeader, join.file(), 1));
         }
         if let Some(line) = self.stray_quote {
