@@ -222,9 +222,9 @@ test('a scene’s code is offered for copying where it cannot be stored', async 
   });
   await open(page, lessonPage('en'));
   await solveExpiryScene(page);
-  await expect(page.getByRole('alert')).toContainText('Copy your completion codes');
-  await scene(page).locator('.hand-in summary').click();
-  await expect(scene(page).locator('.hand-in input[readonly]')).toHaveValue(/^dlq1\.last-tick\./);
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.getByRole('button', { name: 'Copy code' }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^dlq1\.last-tick\./);
   await expect(forward(page)).toBeVisible();
 });
 
@@ -233,7 +233,8 @@ test('without the core, each scene says so and leads on to the list', async ({ p
   await page.goto(lessonPage('en'));
   for (const id of ['last-tick', 'hold-note']) {
     await expect(scene(page)).toHaveId(id);
-    await expect(scene(page).getByRole('alert')).toBeVisible();
+    await expect(page.getByRole('alert')).toBeInViewport();
+    await expect(page.getByRole('button', { name: 'Try again' })).toBeVisible();
     await forward(page).press('Enter');
   }
   await expect(page.locator('.gate-icon:visible')).toHaveCount(8);
