@@ -151,6 +151,8 @@ class Incident(RuleBasedStateMachine):
         terms = {"operation": "body.op", "created": "body.at", "ttl": "1d", "budget": self.judge.budget, "redrives": 0}
         terms |= {"who": "on-call", "source": "INC-1", "rules": [{"where": {"type": "poison"}, "fixed": False}]}
         terms |= dict.fromkeys(STATEMENTS, True)
+        # An expiration is only one of the ways in which these messages fail.
+        terms["wanted_after_expiry"] = True
         for statement in ("independent_queues", "idempotent_consumer"):
             if getattr(self.judge, statement):
                 terms[statement] = True
