@@ -43,7 +43,7 @@ test('CRON_TZ leaves the check incomplete until the cron is selected', async ({ 
   await expect(status(page)).toContainText(words.status.incomplete);
   await page.getByLabel(words.options.cron).selectOption('cronie');
   await expect(diagnostics(page)).toHaveText([/Note/]);
-  await expect(status(page)).toHaveText(/09:00 \(Asia\/Bangkok\)\.$/);
+  await expect(status(page)).toHaveText(/09:00 \(Asia\/Bangkok\)\.\s*$/);
   await page.getByLabel(words.options.cron).selectOption('debian');
   await expect(status(page)).toContainText('02:00 (Asia/Bangkok)');
 });

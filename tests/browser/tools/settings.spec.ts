@@ -55,7 +55,7 @@ test('a fix is applied, highlighted and undone', { tag: '@gate' }, async ({ page
   await test.step('the config enters the address only on Share', async () => {
     await expect(page).not.toHaveURL(/#./);
     await button(en.actions.share).click();
-    await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/settings\.html.*#1\.settings\./);
+    await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/settings\.html.*#2\.settings\..*~h1$/);
     await button(en.actions.close).click();
     await replace(field, example);
     await expect(page).not.toHaveURL(/#./);
