@@ -40,6 +40,9 @@ fn inputs_count_wherever_and_however_they_are_written() {
         (UNIT_PATH, "inputs = merge(local.common, { name = \"a\" })"),
         (UNIT_PATH, "inputs = { (local.key) = 30 }"),
         (UNIT_PATH, "inputs = { visibility = [30"),
+        (UNIT_PATH, "terraform {\n extra_arguments \"a\" { arguments = [\"-var=visibility=30\"] }\n}"),
+        (UNIT_PATH, "terraform {\n extra_arguments \"a\" { arguments = [\"-var\", local.pair] }\n}"),
+        ("live/root.hcl", "terraform {\n extra_arguments \"a\" { env_vars = { TF_VAR_visibility = 30 } }\n}"),
         ("live/prod/queue/terragrunt.hcl.json", r#"{"inputs": {"visibility": 30}}"#),
         ("live/root.hcl", "inputs = { visibility = 30 }"),
         ("live/_envcommon/queue.hcl", UNIT),
@@ -62,6 +65,7 @@ fn inputs_that_change_no_checked_setting_are_harmless() {
         (UNIT_PATH, "inputs = {\n  # visibility = 30\n  visibility = \"360\"\n  name = local.name\n}"),
         (UNIT_PATH, &*UNIT.replace(SOURCE, "../../../modules/network")),
         (UNIT_PATH, "include \"root\" { path = find_in_parent_folders() }"),
+        (UNIT_PATH, "terraform {\n extra_arguments \"a\" { arguments = [\"-var-file=a.tfvars\"] }\n}"),
         ("tests/fixtures/terragrunt.hcl", "inputs = { visibility = 30 }"),
         ("image.pkr.hcl", "locals { visibility = 30 }"),
     ] {

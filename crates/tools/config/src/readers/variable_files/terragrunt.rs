@@ -1,14 +1,17 @@
-//! Lists the `inputs` of a Terragrunt config.
+//! Lists the variables that a Terragrunt config sets.
 
 use super::Assignment;
 use crate::Input;
 use crate::input::relevance::{base_name, searchable_text};
-use crate::input::source::{SourceFile, Sources, directory_of};
+use crate::input::source::{SourceFile, Sources, Span, directory_of};
 use crate::parse::expression::Expression;
 use crate::parse::hcl::{self, Body};
 use crate::readers::terraform;
 use crate::tree::Value;
 use syntax::hcl::expression::Kind;
+
+/// What sets a variable among Terraform's arguments or in its environment. A `-var-file` is indexed by itself.
+const PASSED_VARIABLE: [&str; 4] = ["-var=", "-var ", "-var\"", "TF_VAR_"];
 
 /// Whether a file deploys a module itself, rather than being included by others.
 pub(super) fn is_unit(name: &str) -> bool {
@@ -19,11 +22,19 @@ pub(super) fn is_unit(name: &str) -> bool {
 pub(super) fn may_have_inputs(input: &Input) -> bool {
     is_unit(input.name)
         || (base_name(input.name).rsplit('.').next() == Some("hcl")
-            && searchable_text(input).contains("inputs"))
+            && ["inputs", "extra_arguments"].iter().any(|it| searchable_text(input).contains(it)))
 }
 
 /// The directory of the module that a file deploys, if its `source` is a relative path, and the file's inputs.
 pub(super) fn read(file: &SourceFile, sources: &Sources) -> (Option<String>, Vec<Assignment>) {
+    let (module, mut assignments) = read_inputs(file, sources);
+    if let Some(offset) = PASSED_VARIABLE.iter().find_map(|it| file.text().find(it)) {
+        assignments.push(Assignment::of_any_name(Span::new(file.id, offset, offset)));
+    }
+    (module, assignments)
+}
+
+fn read_inputs(file: &SourceFile, sources: &Sources) -> (Option<String>, Vec<Assignment>) {
     if file.json_start().is_some() {
         return (None, read_json(file, sources));
     }
