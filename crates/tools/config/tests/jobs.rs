@@ -4,7 +4,7 @@ mod sidekiq;
 
 mod celery;
 
-mod bullmq;
+pub(crate) mod bullmq;
 mod node;
 
 mod certainty;

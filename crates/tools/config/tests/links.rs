@@ -1,7 +1,7 @@
 //! A share link opens with the findings that its sender saw.
 
+use crate::jobs::bullmq::Random;
 use config::{Input, Measure, Options, QueueReport, QueueStatus, Severity, analyze};
-use machine::rng::mix;
 
 const DLQ: &str = "resource \"aws_sqs_queue\" \"dlq\" { message_retention_seconds = 1209600 }\n";
 const REDRIVE: &str =
@@ -25,14 +25,7 @@ fn open(link: &str) -> (String, QueueReport) {
     (shared.text, queues.remove(0))
 }
 
-struct Random(u64);
-
 impl Random {
-    fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
-        self.0 += 1;
-        choices[usize::try_from(mix(self.0) % 1000).unwrap() % choices.len()]
-    }
-
     /// A line that sets an argument to one of the values, or nothing.
     fn argument(&mut self, name: &str, values: &[&str]) -> String {
         let value = self.pick(values);

@@ -11,7 +11,7 @@ macro_rules! files {
 }
 
 /// A seeded linear congruential generator.
-pub(super) struct Random(pub(super) u64);
+pub(crate) struct Random(pub(crate) u64);
 
 impl Random {
     pub(super) fn below(&mut self, limit: usize) -> usize {
@@ -19,7 +19,7 @@ impl Random {
         (self.0 >> 33) as usize % limit
     }
 
-    pub(super) fn pick<T: Copy>(&mut self, items: &[T]) -> T {
+    pub(crate) fn pick<T: Copy>(&mut self, items: &[T]) -> T {
         items[self.below(items.len())]
     }
 }
