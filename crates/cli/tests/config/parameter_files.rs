@@ -66,6 +66,21 @@ fn every_form_of_a_parameter_file_counts() {
 }
 
 #[test]
+fn a_parent_stack_counts_if_it_passes_another_value() {
+    for kind in ["AWS::CloudFormation::Stack", "AWS::Serverless::Application"] {
+        let passing = |value: &str| {
+            let properties = format!("{{ Parameters: {{ Visibility: {value} }} }}");
+            let parent = format!("Resources:\n  App:\n    Type: {kind}\n    Properties: {properties}\n");
+            with_template(("root/parent.yaml", &parent))
+        };
+        for value in ["30", "!Ref Seconds"] {
+            passing(value).assert_incomplete(&["root/parent.yaml:4", QUESTION]);
+        }
+        passing("360").run(". --strict").assert_prints(0, &["No issues found"]);
+    }
+}
+
+#[test]
 fn a_file_that_changes_no_checked_setting_is_harmless() {
     for file in [
         (

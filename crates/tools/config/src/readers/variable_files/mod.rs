@@ -128,6 +128,10 @@ impl VariableFiles {
                 Format::Parameters if sam_config::is_sam_config(&file.name) => {
                     (closest(&templates, file), sam_config::assignments(file))
                 }
+                // A nested stack's template can be anywhere.
+                Format::Parameters if may_be_template(file.text()) => {
+                    (None, parameters::assignments(file, &index.sources))
+                }
                 Format::Parameters => {
                     (closest(&templates, file), parameters::assignments(file, &index.sources))
                 }
