@@ -48,7 +48,7 @@ test('the lane marks what each delivery did', async () => {
   const runs = await offeredRuns();
   const tracks = (link: string | undefined) =>
     runs
-      .filter(({ choice }) => choice.link === link)
+      .filter(({ choice }) => choice.link?.split('/')[0] === link)
       .flatMap(({ screen }) => shownAttempts(screen.run))
       .map(({ marks }) => marks.join(' ').trim());
   expect(tracks(crash.failure)).toEqual(['done paid', 'done duplicate done']);

@@ -30,6 +30,7 @@ for (const stop of decisionStops) {
       await expect(page.locator('dlq-panel')).toBeFocused();
       await press(page, `[data-option="${decision.right}"]`);
       await expect(page.locator('[data-forward]')).toBeFocused();
+      for (const _ of decision.replays ?? []) await press(page, '[data-action=next-replay]');
     }
     // Off the path, a stop leads to the next entry of its lab's menu, if there is one.
     await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', 'minutes' in stop ? 'next-page' : /^next-(entry|page)$/);

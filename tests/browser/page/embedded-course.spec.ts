@@ -53,16 +53,20 @@ test('each first screen of the main lab says that it is a simulation', async ({ 
 
 test('the second part of the periodic jobs starts again at the part that the page opened', async ({ page }) => {
   const entry = () => page.locator('dlq-lab').evaluate((lab: HTMLElement & { entry?: string }) => lab.entry);
+  const finish = async () => {
+    await choose(page, 'fenced');
+    for (const replay of ['Late freeze', 'Idempotent']) await action(page, 'next-replay').filter({ hasText: replay }).click();
+  };
   for (const restart of ['again', 'reset']) {
     await embed(page, { lab: 'periodic', start: 'lead-lost' });
-    await choose(page, 'fenced');
+    await finish();
     await action(page, restart).click();
     expect(await entry()).toBe('lead-lost');
 
     await embed(page, { lab: 'periodic', start: 'every-replica' });
     await choose(page, 'lease');
     await action(page, 'question').click();
-    await choose(page, 'fenced');
+    await finish();
     await action(page, restart).click();
     expect(await entry()).toBe('every-replica');
   }

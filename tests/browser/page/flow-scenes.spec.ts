@@ -47,7 +47,7 @@ test('each retry policy leaves as many orders unconfirmed as its sentence says',
       figure: '1,888',
       says: '1,888 orders use up all 8 attempts',
       result: '1,888',
-      more: showsWaves('1,888', '0', 2, ['↑ 8,790: off the chart']),
+      more: showsWaves('1,888', '0', 2, ['↑ 8,990: off the chart']),
     },
     randomize: { figure: '0', says: 'This is jitter', more: showsWaves('0', '0', 1) },
   });

@@ -162,10 +162,10 @@ test('each scene has its picture from the core, is mended where it plays, and is
     const peak = page.locator('.chart .most');
     const incident = (await peak.textContent()) ?? '';
     await press(page, words.stage.whole);
-    await expect(peak).toHaveText(/^Peak: 6,2\d\d$/);
+    await expect(peak).toHaveText(/^Chart max: 6,2\d\d$/);
     await press(page, /^Fix:/);
-    await expect(peak).toHaveText('Peak: 835');
-    await expect(result(page)).toContainText(`(${incident.replace('Peak: ', '')} before the fix)`);
+    await expect(peak).toHaveText('Chart max: 835');
+    await expect(result(page)).toContainText(`(${incident.replace('Chart max: ', '')} before the fix)`);
     await expect(page.locator('.world h3')).toHaveText([words.stage.unfixed(few, true), /^Fixed late/, words.stage.fromStart(enough)]);
     const { dialog, steps } = await expectShared(page);
     expect(dialog).toContain(omitted.flowPanels);

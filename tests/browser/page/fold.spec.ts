@@ -12,7 +12,7 @@ test('a fold in the picture scrolls into view after a click', async ({ page, ope
   await opened();
   await choose(page, 'keyed');
   await page.locator('[data-action=experiment]').click();
-  for (const part of ['.experiment > summary', '.experiment .steps']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  for (const part of ['.experiment > summary', '.experiment .transport']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
 });
 
 test('a fold that the story column links to scrolls into view after Enter', async ({ page, opened }) => {

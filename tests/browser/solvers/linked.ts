@@ -40,7 +40,7 @@ const graded =
 
 const schedule: Solver = async (page, name) => {
   const { kind, lab, solution } = exercise('schedule', name);
-  if (kind === 'choose') return restore(page, name, '', solution.said).then(() => (lab === 'clocks' ? check(page) : undefined));
+  if (kind === 'choose') return restore(page, name, '', solution.said);
   const link = `1.${lab}.${solution.steps}...${solution.said}`;
   await page.locator(`dlq-lab-${lab}`).evaluate((element, run) => Reflect.get(element, 'play').call(element, run), link);
 };

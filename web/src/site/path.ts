@@ -69,7 +69,7 @@ export const path: Record<PartId, Stop[]> = {
       id: 'periodic',
       page: 'periodic',
       entries: ['every-replica', 'lead-lost'],
-      minutes: 5,
+      minutes: 6,
       decisions: ['periodic-replicas', 'periodic-frozen'],
     },
     { id: 'timers', page: 'timers', entries: ['lease'], minutes: 3, decisions: ['timers'] },

@@ -184,8 +184,17 @@ export class StopView<Run = unknown, Facts = unknown> {
       const choice = await change(latest);
       if (!choice || latest !== this.#state.choice || !this.#shown) return;
       this.#move(transitions.dial(this.#state, choice));
-      this.#lab.renderRoot.querySelector('.stop-screen > .card')?.scrollIntoView({ block: 'nearest' });
+      this.#revealPicture();
     });
+  };
+
+  /** On a phone, Experiment is below the picture. */
+  #revealPicture(): void {
+    this.#lab.renderRoot.querySelector('.stop-screen > .card')?.scrollIntoView({ block: 'nearest' });
+  }
+
+  readonly #onTransport = ({ target }: Event): void => {
+    if (this.#player.isPlaying && (target as Element).closest('button')) this.#revealPicture();
   };
 
   readonly #cause = (choice: Choice): void => this.#move(transitions.cause(this.#state, choice));
@@ -226,7 +235,8 @@ export class StopView<Run = unknown, Facts = unknown> {
 
   #experiment(scene: Scene<Run>, openSimulator: (() => void) | undefined): TemplateResult {
     const { choice, language, text } = scene;
-    const content = html`${this.#stop.dials?.(scene, this.#dial)} ${choice.phase === 'start' ? nothing : this.#player.transport(text)}
+    const transport = choice.phase === 'start' ? nothing : html`<div @click=${this.#onTransport}>${this.#player.transport(text)}</div>`;
+    const content = html`${this.#stop.dials?.(scene, this.#dial)} ${transport}
       ${openSimulator && html`<button data-action="simulator" @click=${openSimulator}>${stopTexts[language].openSimulator}</button>`}`;
     const isOpen = this.#state.isExperimentOpen;
     return experiment(isOpen ? content : nothing, text, { isOpen, isLinked: true, onToggle: this.#setExperimentOpen });
