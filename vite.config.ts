@@ -92,7 +92,7 @@ function site(): UserConfig {
           codeSplitting: {
             groups: [
               { name: 'shared', test: /\/(src\/(site\/(registry|structure)|core\/(core|links|manifest|pending-work|refused|storage)|ui\/(answer|base|clipboard|controls|core-client|download|facts|lab|predictions|shell\/(icon|lab-link|segments)|signs|text\/(en|th|language))|labs\/model-checker\/gates)|build\/manifests)\.ts/ },
-              { name: 'lifecycle-parts', test: /\/src\/(labs\/lifecycle\/(counters|facts|lifecycle-client|link-options|result|steps|styles|words\.en|views)|ui\/diagram\/diagram)\.ts/ },
+              { name: 'lifecycle-parts', test: /\/src\/(labs\/lifecycle\/(parts\/result\/.*|engine\/(lifecycle-client|link-options)|layout\/styles|navigation\/other-views|words\.en)|ui\/diagram\/diagram)\.ts/ },
               // Otherwise it would come with the words beside it, which the first picture needs.
               { name: 'note', test: /\/src\/ui\/note\.ts/ },
             ],

@@ -4,7 +4,7 @@ import type { Gate, Move, SideEffect, Verdict } from '../../web/src/core/view.ts
 import type { LabName } from '../../web/src/site/registry.ts';
 import { pageFile } from '../../web/src/core/manifest.ts';
 import { type Language, texts } from '../../web/src/ui/text/language.ts';
-import { keyOf } from '../../web/src/labs/lifecycle/keys.ts';
+import { keyOf } from '../../web/src/labs/lifecycle/parts/controls/keys.ts';
 import situations from '../../web/src/labs/lifecycle/situations.json' with { type: 'json' };
 import { thaiDrawnAlike } from './thai-font.ts';
 import { guideWords, labWords, toolsTexts } from './words.ts';

@@ -1,10 +1,10 @@
 // Each lab's description and exercise titles, read at build time so that the overview pages need not load the labs.
 import { existsSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
-import cases from '../src/labs/lifecycle/cases/cases.json' with { type: 'json' };
-import type { CaseName } from '../src/labs/lifecycle/cases/cases.ts';
-import { words as casesEn } from '../src/labs/lifecycle/cases/words.en.ts';
-import { words as casesTh } from '../src/labs/lifecycle/cases/words.th.ts';
+import cases from '../src/labs/lifecycle/views/cases/cases.json' with { type: 'json' };
+import type { CaseName } from '../src/labs/lifecycle/views/cases/cases.ts';
+import { words as casesEn } from '../src/labs/lifecycle/views/cases/words.en.ts';
+import { words as casesTh } from '../src/labs/lifecycle/views/cases/words.th.ts';
 import { words as labEn } from '../src/labs/lifecycle/words.en.ts';
 import { words as labTh } from '../src/labs/lifecycle/words.th.ts';
 import { type EmbeddableLab, type LabName, order } from '../src/site/structure.ts';

@@ -1,6 +1,6 @@
 // The second engine: a short walk through both pages in Firefox, driven over WebDriver BiDi, wherever one is installed.
 import { pathToFileURL } from 'node:url';
-import { words as cases } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
+import { words as cases } from '../../../web/src/labs/lifecycle/views/cases/words.en.ts';
 import { test } from '@playwright/test';
 import type { ElementHandle, Page } from 'puppeteer-core';
 import { en } from '../../../web/src/ui/text/en.ts';

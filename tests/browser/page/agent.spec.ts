@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { words as callEn } from '../../../web/src/labs/lifecycle/agent/words.en.ts';
 import { words as callTh } from '../../../web/src/labs/lifecycle/agent/words.th.ts';
-import { answerCode } from '../../../web/src/labs/lifecycle/code.ts';
+import { answerCode } from '../../../web/src/labs/lifecycle/parts/result/code.ts';
 import { codeField } from '../exercise.ts';
 import { expect, Lab, replace, speak, test, testOf, turnTo } from '../lab.ts';
 import { benchTexts } from '../words.ts';

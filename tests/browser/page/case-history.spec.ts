@@ -1,7 +1,7 @@
 // The browser's Back and Forward in the main lab's cases.
 import type { Page } from '@playwright/test';
-import { mainCases } from '../../../web/src/labs/lifecycle/cases/cases.ts';
-import { words } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
+import { mainCases } from '../../../web/src/labs/lifecycle/views/cases/cases.ts';
+import { words } from '../../../web/src/labs/lifecycle/views/cases/words.en.ts';
 import { choose } from '../decision.ts';
 import { embed, hosts } from '../embedded-view.ts';
 import { expect, test } from '../lab.ts';

@@ -1,7 +1,7 @@
 // The main lab's menu of cases, and Reset in its recap.
 import type { Page } from '@playwright/test';
-import { words as en } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
-import { words as th } from '../../../web/src/labs/lifecycle/cases/words.th.ts';
+import { words as en } from '../../../web/src/labs/lifecycle/views/cases/words.en.ts';
+import { words as th } from '../../../web/src/labs/lifecycle/views/cases/words.th.ts';
 import { faults } from '../axe.ts';
 import { embed } from '../embedded-view.ts';
 import { expect, Lab, test } from '../lab.ts';

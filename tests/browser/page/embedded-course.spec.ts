@@ -1,7 +1,7 @@
 // What a lab must say when it stands alone in a page of the course.
 import type { Page } from '@playwright/test';
 import { words as ownWords } from '../../../web/src/exercises/dlq/own-words/words.en.ts';
-import { words as casesSource } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
+import { words as casesSource } from '../../../web/src/labs/lifecycle/views/cases/words.en.ts';
 import { words as lifecycle } from '../../../web/src/labs/lifecycle/words.en.ts';
 import { type Embed, embedSnippet } from '../../../web/src/ui/embed/snippet.ts';
 import { choose } from '../decision.ts';

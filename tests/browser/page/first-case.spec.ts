@@ -1,6 +1,6 @@
 // The first lab's start: the diagram that grows on a phone, the way back from Free play, Continue, and the cases' evidence.
 import type { Frame, Page } from '@playwright/test';
-import { mainCases } from '../../../web/src/labs/lifecycle/cases/cases.ts';
+import { mainCases } from '../../../web/src/labs/lifecycle/views/cases/cases.ts';
 import { words as navigation } from '../../../web/src/site/text/navigation.en.ts';
 import { faults } from '../axe.ts';
 import { embed, hosts } from '../embedded-view.ts';

@@ -1,6 +1,6 @@
 // Every refusal of the main lab rings the fact that failed, and nothing else.
 import type { Page } from '@playwright/test';
-import { cases } from '../../../web/src/labs/lifecycle/cases/cases.ts';
+import { cases } from '../../../web/src/labs/lifecycle/views/cases/cases.ts';
 import { choose } from '../decision.ts';
 import { expect, test, turnTo } from '../lab.ts';
 import { windows } from '../stop-window.ts';

@@ -1,5 +1,5 @@
 // Operating the main lab: the challenges, Hold, going back after a refusal, gate 4, and one core call per action.
-import { words as cases } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
+import { words as cases } from '../../../web/src/labs/lifecycle/views/cases/words.en.ts';
 import { expect, Lab, readyLink, test, turnTo } from '../lab.ts';
 
 test('each challenge waits for its solution, and Reset returns to its start', async ({ lab }) => {

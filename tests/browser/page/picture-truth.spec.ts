@@ -1,8 +1,8 @@
 // What the main lab draws and says agrees with the core, in generated runs and after every option of every case.
 import type { Page } from '@playwright/test';
 import type { MoveView } from '../../../web/src/core/view.ts';
-import cases from '../../../web/src/labs/lifecycle/cases/cases.json' with { type: 'json' };
-import { deadLetter, toolCall } from '../../../web/src/labs/lifecycle/cases/decisions.ts';
+import cases from '../../../web/src/labs/lifecycle/views/cases/cases.json' with { type: 'json' };
+import { deadLetter, toolCall } from '../../../web/src/labs/lifecycle/views/cases/decisions.ts';
 import { coreModule } from '../core-module.ts';
 import { embed } from '../embedded-view.ts';
 import { expect, test } from '../lab.ts';

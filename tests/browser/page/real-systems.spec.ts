@@ -4,7 +4,7 @@ import { listedStops } from '../../../web/build/stop-listings.ts';
 import { scenes } from '../../../web/src/core/types/flow.ts';
 import { agentSources } from '../../../web/src/labs/delivery/sources.ts';
 import { sources as flow } from '../../../web/src/labs/flow/sources.ts';
-import { sources as lifecycle } from '../../../web/src/labs/lifecycle/sources.ts';
+import { sources as lifecycle } from '../../../web/src/labs/lifecycle/parts/reference/sources.ts';
 import { sources as modelChecker } from '../../../web/src/labs/model-checker/sources.ts';
 import { sources as patterns } from '../../../web/src/labs/patterns/sources.ts';
 import { sources as view3d } from '../../../web/src/labs/view-3d/sources.ts';

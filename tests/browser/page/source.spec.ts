@@ -47,7 +47,7 @@ test('the line that decided is marked in the file it stands in, with the fact be
 
 test('every line that can be marked stands in its rule', async () => {
   const { holds, ...moves } = readRules(root);
-  const source = readFileSync(`${root}/web/src/labs/lifecycle/rule.ts`, 'utf8');
+  const source = readFileSync(`${root}/web/src/labs/lifecycle/parts/reference/rule.ts`, 'utf8');
   const quoted = (within: string) => [...within.matchAll(/: '([^']*(?:=>|State|supports|retry)[^']*)'/g)].map(([, part]) => part ?? '');
   const parts = quoted(source);
   expect(parts.length).toBeGreaterThan(15);

@@ -1,9 +1,9 @@
 // The main lab's cases: their choices, anchors and stored progress. Every case's outcomes are tested natively.
 import type { Page } from '@playwright/test';
-import { cases, mainCases } from '../../../web/src/labs/lifecycle/cases/cases.ts';
-import { deadLetter } from '../../../web/src/labs/lifecycle/cases/decisions.ts';
-import { words as enSource } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
-import { words as thSource } from '../../../web/src/labs/lifecycle/cases/words.th.ts';
+import { cases, mainCases } from '../../../web/src/labs/lifecycle/views/cases/cases.ts';
+import { deadLetter } from '../../../web/src/labs/lifecycle/views/cases/decisions.ts';
+import { words as enSource } from '../../../web/src/labs/lifecycle/views/cases/words.en.ts';
+import { words as thSource } from '../../../web/src/labs/lifecycle/views/cases/words.th.ts';
 import { gates } from '../../../web/src/ui/gates.ts';
 import { faults } from '../axe.ts';
 import { choose } from '../decision.ts';

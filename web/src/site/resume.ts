@@ -1,5 +1,5 @@
 // Where a learner continues the course.
-import { RESUME } from '../labs/lifecycle/cases/progress.ts';
+import { RESUME } from '../labs/lifecycle/views/cases/progress.ts';
 import type { SiteContext } from './context.ts';
 import { allStops, type CourseStop, coursePath } from './course.ts';
 import type { Stop } from './path.ts';

@@ -1,6 +1,6 @@
 // Whether an exercise or a stop is open, done or credited. The bar, the map, the endings, Practice and the hand-in all ask here.
 import { exerciseOf } from '../core/links.ts';
-import { isComplete, savedAnswers } from '../labs/lifecycle/cases/progress.ts';
+import { isComplete, savedAnswers } from '../labs/lifecycle/views/cases/progress.ts';
 import { FirstAnswers } from '../labs/triage-cases/first-answers.ts';
 import { Passes } from '../ui/exercise/code-passes.ts';
 import { wasPassedOnReplay } from '../ui/exercise/replay-passes.ts';

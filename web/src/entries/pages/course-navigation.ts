@@ -1,6 +1,6 @@
 // Connects a teaching page to the course after its first screen: finds its stop, sets where it leads, and records the visit.
 
-import { FIRST_CASE } from '../../labs/lifecycle/menu.ts';
+import { FIRST_CASE } from '../../labs/lifecycle/navigation/menu.ts';
 import { COURSE } from '../../labs/lifecycle/scenario/link.ts';
 import { arriveAt } from '../../site/arrival.ts';
 import type { SiteContext } from '../../site/context.ts';

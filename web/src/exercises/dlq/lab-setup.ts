@@ -1,7 +1,7 @@
 // What an exercise shows in the lab: its controls and the state that it asks for.
 
 import type { StateName } from '../../core/view.ts';
-import type { LabControl } from '../../labs/lifecycle/allowed.ts';
+import type { LabControl } from '../../labs/lifecycle/parts/controls/allowed.ts';
 import type { Level } from './levels-client.ts';
 
 /** The state that the exercise must end in, or `HOLD`; without the reason. */

@@ -3,7 +3,7 @@ import initLevels, { LevelsLab, LifecycleLab } from 'bindings/exercises.js';
 import source from 'core:exercises';
 import type { Verifier } from '../../core/verifier.ts';
 import { compile } from '../../core/core.ts';
-import { LifecycleEngine } from '../../labs/lifecycle/lifecycle-client.ts';
+import { LifecycleEngine } from '../../labs/lifecycle/engine/lifecycle-client.ts';
 import { type Named, sorted, type Submission } from '../../core/level-files.ts';
 import type { ExpiryCheck, LateRedrive, NoteReview } from '../../core/types/lesson-scenes.ts';
 import type { Grade, GradeView, Level, Row } from '../../core/types/exercises.ts';

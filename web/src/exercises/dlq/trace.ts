@@ -1,12 +1,12 @@
 // Foretelling a trace: each move is asked before it is shown, and a wrong answer is explained before the next one.
 import { html, nothing, type TemplateResult } from 'lit';
 import { fieldOf } from '../../core/links.ts';
-import type { LifecycleEngine } from '../../labs/lifecycle/lifecycle-client.ts';
+import type { LifecycleEngine } from '../../labs/lifecycle/engine/lifecycle-client.ts';
 import type { Level } from './levels-client.ts';
 import type { Action, Answer, Move, ProspectView } from '../../core/view.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { LevelsText } from '../../ui/text/levels.ts';
-import { answerCode } from '../../labs/lifecycle/code.ts';
+import { answerCode } from '../../labs/lifecycle/parts/result/code.ts';
 import { withSteps } from '../../labs/lifecycle/scenario/link.ts';
 
 /** One question: a move, the moment before it, and what the core says it could answer. */

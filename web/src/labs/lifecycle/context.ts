@@ -5,14 +5,14 @@ import type { Gate, LabScreen, StateName } from '../../core/view.ts';
 import type { Geometry } from '../../ui/diagram/geometry.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { ToolsText } from '../../ui/text/tools.ts';
-import type { Allows, LabControl } from './allowed.ts';
+import type { Allows, LabControl } from './parts/controls/allowed.ts';
 import type { GuideWords } from './guide/words.en.ts';
-import type { DialogName, PanelName } from './panels.ts';
-import type { Reveal } from './reveal.ts';
+import type { DialogName, PanelName } from './parts/reference/toolbar.ts';
+import type { Reveal } from './views/cases/reveal.ts';
 import type { LabRun } from './run.ts';
 import type { ScenarioForm } from './scenario/form.ts';
 import type { FormWords } from './scenario/texts.ts';
-import type { Travel } from './travel.ts';
+import type { Travel } from './parts/picture/travel.ts';
 import type { LabWords } from './words.en.ts';
 
 /** The part of the lab that loads after the first screen. */

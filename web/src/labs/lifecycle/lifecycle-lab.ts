@@ -12,25 +12,25 @@ import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { LabShell } from '../../ui/shell/lab-shell.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
 import { layoutOf } from '../../ui/shell/stop-layout.ts';
-import type { LabControl } from './allowed.ts';
-import type { CaseNavigator } from './cases/navigator.ts';
-import { isOver, RESUME, savedAnchor } from './cases/progress.ts';
+import type { LabControl } from './parts/controls/allowed.ts';
+import type { CaseNavigator } from './navigation/navigator.ts';
+import { isOver, RESUME, savedAnchor } from './views/cases/progress.ts';
 import type { LabContext, Tools } from './context.ts';
-import { changedGate } from './gate-list.ts';
-import { LifecycleEngine } from './lifecycle-client.ts';
-import { asksTimeout, optionsIn } from './link-options.ts';
-import { entryOf, FIRST_CASE, FORM, firstEntry, isCustom, modeEntries } from './menu.ts';
-import { exerciseMode, reachesGates } from './modes/exercise.ts';
-import { firstStep, mainMode } from './modes/main.ts';
-import { replayMode } from './modes/replay.ts';
-import type { DialogName, PanelName } from './panels.ts';
-import { Replay } from './replay.ts';
-import { Reveal } from './reveal.ts';
+import { changedGate } from './parts/gates/gate-list.ts';
+import { LifecycleEngine } from './engine/lifecycle-client.ts';
+import { asksTimeout, optionsIn } from './engine/link-options.ts';
+import { entryOf, FIRST_CASE, FORM, firstEntry, isCustom, modeEntries } from './navigation/menu.ts';
+import { exerciseMode, reachesGates } from './views/exercise/view.ts';
+import { firstStep, mainMode } from './layout/site.ts';
+import { replayMode } from './views/replay/view.ts';
+import type { DialogName, PanelName } from './parts/reference/toolbar.ts';
+import { Replay } from './views/replay/replay.ts';
+import { Reveal } from './views/cases/reveal.ts';
 import { type Kept, LabRun } from './run.ts';
 import type { ScenarioForm } from './scenario/form.ts';
 import { COURSE, hasOwnMessage, scenarioOf } from './scenario/link.ts';
-import { styles } from './styles.ts';
-import { Travel } from './travel.ts';
+import { styles } from './layout/styles.ts';
+import { Travel } from './parts/picture/travel.ts';
 import { labWords } from './words.en.ts';
 
 /** The widths in pixels from which the wide diagram fits, a side panel fits beside the narrow one, and beside the wide one. */
@@ -235,7 +235,7 @@ export class LifecycleLabElement extends LabShell {
   }
 
   async #loadRest(): Promise<void> {
-    const [tools, cases] = await Promise.all([import('./tools.ts'), this.#isFree ? import('./cases/navigator.ts') : undefined]);
+    const [tools, cases] = await Promise.all([import('./tools.ts'), this.#isFree ? import('./navigation/navigator.ts') : undefined]);
     const added: CSSResult[] = [...tools.styles, ...(cases?.styles ?? [])];
     this.shadowRoot?.adoptedStyleSheets.push(...added.flatMap(({ styleSheet }) => styleSheet ?? []));
     this.#form = new tools.ScenarioForm(this);

@@ -9,10 +9,10 @@ import { tell } from '../../ui/lab.ts';
 import { NoteDraft } from '../../ui/note-draft.ts';
 import { Predictions } from '../../ui/predictions.ts';
 import type { LabShell } from '../../ui/shell/lab-shell.ts';
-import { type Draft, type LifecycleDesk, lifecycleDesk } from './drafts.ts';
-import type { LabCommand, LifecycleEngine } from './lifecycle-client.ts';
-import { type LinkOptions, optionsIn, withOptions, writeOptions } from './link-options.ts';
-import type { Last } from './result.ts';
+import { type Draft, type LifecycleDesk, lifecycleDesk } from './engine/drafts.ts';
+import type { LabCommand, LifecycleEngine } from './engine/lifecycle-client.ts';
+import { type LinkOptions, optionsIn, withOptions, writeOptions } from './engine/link-options.ts';
+import type { Last } from './parts/result/result.ts';
 import { COURSE, withSteps } from './scenario/link.ts';
 
 /** What the user has typed, which survives a crash of the core. */

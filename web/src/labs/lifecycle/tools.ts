@@ -7,13 +7,13 @@ import { questionStyles } from '../../ui/question.ts';
 import { sourceStyles } from '../../ui/source.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { twinStyles } from '../../ui/twin.ts';
-import { panelStyles } from './panels.ts';
-import { predictionStyles } from './prediction-styles.ts';
-import { recordStyles } from './record-panel.ts';
+import { panelStyles } from './parts/reference/toolbar.ts';
+import { predictionStyles } from './parts/prediction/prediction-styles.ts';
+import { recordStyles } from './parts/reference/record-panel.ts';
 import { formStyles } from './scenario/styles.ts';
 
-export { graded } from './options.ts';
-export { decisionNote, dialog, history, labTakeaway, prediction, textView, toolbar } from './panels.ts';
+export { graded } from './parts/prediction/options.ts';
+export { decisionNote, dialog, history, labTakeaway, prediction, textView, toolbar } from './parts/reference/toolbar.ts';
 export { ScenarioForm } from './scenario/form.ts';
 export { customWords, textsFor } from './scenario/texts.ts';
 

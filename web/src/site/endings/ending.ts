@@ -1,7 +1,7 @@
 // A chapter's ending, or the finish of the course: what is done, the shop with its rules, and the way on.
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { AGENT } from '../../labs/lifecycle/menu.ts';
+import { AGENT } from '../../labs/lifecycle/navigation/menu.ts';
 import { cast } from '../../ui/picture/cast.ts';
 import { assigned, courseExercises } from '../assigned.ts';
 import { exercisesOf } from '../completion.ts';

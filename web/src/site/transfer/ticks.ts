@@ -1,7 +1,7 @@
 // The ticks of the map that no code or coding pass stands for. They earn no mark.
 //
 // A tick is a stop's ID. The main lab's tick comes from its answers, so it is `lifecycle:FIELD:VALUE:FIELD:VALUE…`.
-import { answersToMove, areComplete, mergeAnswers } from '../../labs/lifecycle/cases/progress.ts';
+import { answersToMove, areComplete, mergeAnswers } from '../../labs/lifecycle/views/cases/progress.ts';
 import { recordReplayPass } from '../../ui/exercise/replay-passes.ts';
 import { path, type Stop } from '../path.ts';
 import { type Completion, gradedAt, stopStatus, unverifiedCompletion } from '../status.ts';

@@ -3,7 +3,7 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { isRefused, type Refused } from '../../core/refused.ts';
-import { LifecycleEngine } from '../../labs/lifecycle/lifecycle-client.ts';
+import { LifecycleEngine } from '../../labs/lifecycle/engine/lifecycle-client.ts';
 import { checkbox } from '../../ui/controls.ts';
 import { fold } from '../../ui/fold.ts';
 import { tell } from '../../ui/lab.ts';

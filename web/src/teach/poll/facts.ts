@@ -1,7 +1,7 @@
 // The facts from which a student can work out a question's outcome. It shows inputs only, never a verdict.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LiveGate } from '../../core/view.ts';
-import { fact } from '../../labs/lifecycle/facts.ts';
+import { fact } from '../../labs/lifecycle/parts/gates/facts.ts';
 import { gateNumber } from '../../ui/picture/gate-number.ts';
 import type { PollView } from './class-client.ts';
 import type { Scenario, Wording } from './scenario.ts';

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import type { ProspectView } from '../../core/view.ts';
-import { answerCode } from '../../labs/lifecycle/code.ts';
+import { answerCode } from '../../labs/lifecycle/parts/result/code.ts';
 import type { Step } from '../../ui/lab.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
 import { texts } from '../../ui/text/language.ts';

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Tally } from './class-client.ts';
 import type { ToolsText } from '../../ui/text/tools.ts';
-import { optionsOf } from '../../labs/lifecycle/options.ts';
+import { optionsOf } from '../../labs/lifecycle/parts/prediction/options.ts';
 import type { ClassText } from './words.en.ts';
 
 /** With `isShown` it says which of them is right, also where nobody saw it. */

@@ -1,7 +1,7 @@
 // A student's view of a poll: the facts, the choices, the answer code, and the explanation once it may be shown.
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { answerCode } from '../../labs/lifecycle/code.ts';
+import { answerCode } from '../../labs/lifecycle/parts/result/code.ts';
 import { button } from '../../ui/controls.ts';
 import { tell } from '../../ui/lab.ts';
 import { labHeading } from '../../ui/shell/heading.ts';

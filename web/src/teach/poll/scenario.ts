@@ -1,7 +1,7 @@
 // The scenario of a poll's question: the lab before and after its action, and the words that fit it.
 import type { LabScreen, Move } from '../../core/view.ts';
-import type { LifecycleEngine } from '../../labs/lifecycle/lifecycle-client.ts';
-import { optionsIn } from '../../labs/lifecycle/link-options.ts';
+import type { LifecycleEngine } from '../../labs/lifecycle/engine/lifecycle-client.ts';
+import { optionsIn } from '../../labs/lifecycle/engine/link-options.ts';
 import { textsFor } from '../../labs/lifecycle/scenario/texts.ts';
 import type { LabWords } from '../../labs/lifecycle/words.en.ts';
 import type { Language } from '../../ui/text/language.ts';

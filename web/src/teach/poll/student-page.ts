@@ -1,7 +1,7 @@
 // The base of a student's view of a poll: it keeps the first answer and shows its code.
 import { html, LitElement, type PropertyValues, type TemplateResult } from 'lit';
 import { property, state } from 'lit/decorators.js';
-import { answerCode } from '../../labs/lifecycle/code.ts';
+import { answerCode } from '../../labs/lifecycle/parts/result/code.ts';
 import { type Copied, copy, toldCopied } from '../../ui/clipboard.ts';
 import { restartForNextStudent } from '../../ui/next-student.ts';
 import type { Language } from '../../ui/text/language.ts';

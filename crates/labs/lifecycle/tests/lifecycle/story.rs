@@ -8,7 +8,8 @@ use serde_json::Value;
 const CHARGED: [u32; 9] = [2, 1, 0, 2, 1, 1, 1, 2, 1];
 
 fn lab_cases() -> Vec<Value> {
-    serde_json::from_str(include_str!("../../../../../web/src/labs/lifecycle/cases/cases.json")).unwrap()
+    serde_json::from_str(include_str!("../../../../../web/src/labs/lifecycle/views/cases/cases.json"))
+        .unwrap()
 }
 
 fn open(case: &Value, step: &str) -> LabScreen {

@@ -3,11 +3,11 @@ import type { Gate, LabScreen, StateName } from '../../../core/view.ts';
 import { marksOf } from '../../../ui/diagram/marks.ts';
 import { gateNumber } from '../../../ui/picture/gate-number.ts';
 import type { LabAction } from '../../../ui/shell/control-bar.ts';
-import type { CaseStep } from '../case-step.ts';
-import { codeOf } from '../code.ts';
+import type { CaseStep } from '../views/cases/case-step.ts';
+import { codeOf } from '../parts/result/code.ts';
 import type { PanelContext } from '../context.ts';
-import { isCustom } from '../menu.ts';
-import { afterRefusal, deliverAction, firstMove, moveAction } from '../move-buttons.ts';
+import { isCustom } from '../navigation/menu.ts';
+import { afterRefusal, deliverAction, firstMove, moveAction } from '../parts/controls/move-buttons.ts';
 import type { GuideWords } from './words.en.ts';
 
 /** Why no work makes the message safe. */

@@ -3,7 +3,7 @@ import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 
 import { live } from 'lit/directives/live.js';
 import { close } from '../../../ui/dialog.ts';
 import type { PanelContext } from '../context.ts';
-import { withOptions } from '../link-options.ts';
+import { withOptions } from '../engine/link-options.ts';
 import { draftOf, FIELDS, type Field, type Review, review, type ScenarioDraft, withSchemaVersion } from './draft.ts';
 import { errorOf, type Finding, outlookOf } from './findings.ts';
 import { scenarioOf } from './link.ts';

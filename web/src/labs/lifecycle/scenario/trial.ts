@@ -3,7 +3,7 @@ import { LifecycleLab } from 'bindings/lifecycle.js';
 import type { Scenario } from '../../../core/lifecycle-inputs.ts';
 import { fieldOf } from '../../../core/links.ts';
 import type { LabScreen } from '../../../core/view.ts';
-import { LifecycleEngine } from '../lifecycle-client.ts';
+import { LifecycleEngine } from '../engine/lifecycle-client.ts';
 
 /** The core must be loaded. Throws what the core refuses. */
 export function trial<Result>(start: Scenario | undefined, use: (engine: LifecycleEngine) => Result): Result {

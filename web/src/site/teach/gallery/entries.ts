@@ -1,6 +1,6 @@
 // What the embed gallery offers: each chapter's topics from the course's path, and then every other lab and exercise.
 import { outline } from '../../../../build/outline.ts';
-import { RESUME } from '../../../labs/lifecycle/cases/progress.ts';
+import { RESUME } from '../../../labs/lifecycle/views/cases/progress.ts';
 import type { Embed } from '../../../ui/embed/snippet.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { assigned } from '../../assigned.ts';

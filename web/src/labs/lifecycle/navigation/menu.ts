@@ -1,0 +1,30 @@
+// The picker's entries that the first screen has; `cases/` adds the rest.
+import type { MenuEntry } from '../../../ui/shell/picker.ts';
+import type { LabRun } from '../run.ts';
+import { scenarioOf } from '../scenario/link.ts';
+import type { LabWords } from '../words.en.ts';
+
+export const FIRST_CASE = 'story';
+
+export const AGENT = '1.lifecycle...a';
+
+export const FREE_PLAY = 'story-free';
+
+/** Opens the scenario form. */
+export const FORM = 'scenario';
+
+export const isCustom = (link: string): boolean => scenarioOf(link).length > 0;
+
+/** The entry of a run that no later case has started. */
+export function entryOf({ home, options }: LabRun): string | undefined {
+  if (isCustom(home)) return undefined;
+  return options.isAgent ? AGENT : FIRST_CASE;
+}
+
+export const firstEntry = ({ menu }: LabWords): MenuEntry => ({ id: FIRST_CASE, title: `${menu.number(1)}: ${menu.first}` });
+
+export const modeEntries = ({ home }: LabRun, { menu, modes }: LabWords): MenuEntry[] => [
+  { id: AGENT, title: menu.agent, group: modes.agent },
+  { id: FREE_PLAY, title: modes.free, group: modes.free },
+  { id: FORM, title: isCustom(home) ? menu.edit : menu.own, group: modes.free },
+];
