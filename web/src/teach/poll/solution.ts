@@ -1,7 +1,7 @@
 // The revealed answer of a poll: the outcome, the gate that decided it, and why.
 import { html, nothing, type TemplateResult } from 'lit';
-import { resultOf } from '../../labs/lifecycle/parts/result/result.ts';
 import { rowsAt } from '../../labs/lifecycle/parts/result/refusal.ts';
+import { resultOf } from '../../labs/lifecycle/parts/result/result.ts';
 import { gateNumber } from '../../ui/picture/gate-number.ts';
 import type { Scenario, Wording } from './scenario.ts';
 

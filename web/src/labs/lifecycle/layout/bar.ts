@@ -2,7 +2,8 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { type Controls, standardButtons } from '../../../ui/shell/control-bar.ts';
 import { icon } from '../../../ui/shell/icon.ts';
-import type { LabContext } from '../context.ts';
+import type { RunContext } from '../context.ts';
+import type { Navigation } from '../navigation/navigation.ts';
 
 export const barStyles = css`
   .lab-bar {
@@ -104,21 +105,23 @@ const closeOnPress = {
 };
 
 interface Bar {
-  title: string;
-  picker: unknown;
+  navigation: Navigation | undefined;
+  isOpening: boolean;
   controls: Controls;
 }
 
-/** The element around the lab puts its language and theme into the slot. */
-export function bar({ title, picker, controls: { undo, reset, share } }: Bar, context: LabContext): TemplateResult {
-  const { text, words, isColumn, isOpening, caseNumber } = context;
+/** A wide bar has Undo beside its menu, and a narrow one in it. The element around the lab puts its language and theme into the slot. */
+export function bar({ text, words }: RunContext, { navigation, isOpening, controls }: Bar, size: 'wide' | 'narrow'): TemplateResult {
+  const { undo, reset, share } = controls;
+  const title = (!isOpening && navigation?.title) || words.title;
+  const isWide = size === 'wide';
   return html`<div class="lab-bar">
     <div class="title"><h2>${title}</h2> ${isOpening ? nothing : html`<small>${words.simulationLabel}</small>`}</div>
-    <span class="cases"><span aria-hidden="true">${caseNumber ?? words.modes.cases}</span>${icon(ICONS.open)}${picker}</span>
-    ${isColumn && !isOpening ? standardButtons({ undo }, text) : nothing}
+    <span class="cases"><span aria-hidden="true">${navigation?.caseNumber ?? words.modes.cases}</span>${icon(ICONS.open)}${navigation?.picker}</span>
+    ${isWide && !isOpening ? standardButtons({ undo }, text) : nothing}
     <button data-action="more" popovertarget="more" aria-label=${words.more}>${icon(ICONS.more)}</button>
     <div id="more" popover role="group" aria-label=${words.more} @beforetoggle=${place} @click=${closeOnPress}>
-      ${standardButtons({ undo: isColumn ? undefined : undo, reset, share }, text)}<slot name="choices"></slot>
+      ${standardButtons({ undo: isWide ? undefined : undo, reset, share }, text)}<slot name="choices"></slot>
     </div>
   </div>`;
 }

@@ -3,13 +3,13 @@ import { type CSSResult, css } from 'lit';
 import { diagramStyles } from '../../../ui/diagram/styles.ts';
 import { labLinkStyles } from '../../../ui/shell/lab-link.ts';
 import { shellStyles } from '../../../ui/shell/shell-styles.ts';
-import { bankStyles } from '../parts/picture/bank.ts';
-import { barStyles } from './bar.ts';
-import { counterStyles } from '../parts/picture/counters.ts';
-import { embeddedStyles } from './embedded-styles.ts';
 import { gateStyles } from '../parts/gates/gate-styles.ts';
+import { bankStyles } from '../parts/picture/bank.ts';
+import { counterStyles } from '../parts/picture/counters.ts';
 import { outcomeStyles } from '../parts/picture/outcome.ts';
-import { taskStyles } from '../parts/story/task-line.ts';
+import { taskStyles } from '../parts/story/styles.ts';
+import { barStyles } from './bar.ts';
+import { embeddedStyles } from './embedded-styles.ts';
 
 const layout = css`
   .run,

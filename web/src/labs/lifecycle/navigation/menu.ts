@@ -1,5 +1,5 @@
-// The picker's entries that the first screen has; `cases/` adds the rest.
-import type { MenuEntry } from '../../../ui/shell/picker.ts';
+// The picker's entries that the first screen has; `entries.ts` has them all.
+import type { Menu, MenuEntry } from '../../../ui/shell/picker.ts';
 import type { LabRun } from '../run.ts';
 import { scenarioOf } from '../scenario/link.ts';
 import type { LabWords } from '../words.en.ts';
@@ -28,3 +28,12 @@ export const modeEntries = ({ home }: LabRun, { menu, modes }: LabWords): MenuEn
   { id: FREE_PLAY, title: modes.free, group: modes.free },
   { id: FORM, title: isCustom(home) ? menu.edit : menu.own, group: modes.free },
 ];
+
+/** Replaces the course's cases in a lab that an author embedded with their own message or rules, which begin at `original`. */
+export function scenarioMenu(original: string, { home }: LabRun, { menu }: LabWords): Pick<Menu, 'entries' | 'current'> {
+  const entries = [
+    { id: original, title: menu.original },
+    { id: FORM, title: menu.edit },
+  ];
+  return { entries, current: scenarioOf(home).join() === scenarioOf(original).join() ? original : undefined };
+}

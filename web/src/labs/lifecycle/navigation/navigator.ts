@@ -1,54 +1,24 @@
-// Which case, challenge or example is open, and what follows it. It loads after the first screen.
-//
-// The anchor `story` opens the main lab's first case, `story1` to `story8` the case of that gate, and `story9` that of the
-// final gates. The other cases are `story-no-effect`, `story-near-expiry` and `story-same-hash`, and the challenges
-// `story-refused`, `story-expires-in-flight` and `story-transient`. `story-recap` opens the recap, `story-continue` the
-// first unanswered case of the six, `story-free` Free play, and an unknown anchor the first case.
-import type { CSSResult } from 'lit';
+// Opens an entry of the picker, and knows which one is open and what follows it.
 import { isTourLink } from '../../../core/links.ts';
-import type { Challenge } from '../../../core/view.ts';
-import { decisionStyles } from '../../../ui/decision/styles.ts';
-import { gateNumber } from '../../../ui/picture/gate-number.ts';
 import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import type { LabShell } from '../../../ui/shell/lab-shell.ts';
 import type { MenuEntry } from '../../../ui/shell/picker.ts';
 import { layoutOf } from '../../../ui/shell/stop-layout.ts';
-import { toolsTexts } from '../../../ui/text/tools.ts';
-import type { CaseStep } from '../views/cases/case-step.ts';
-import type { PanelContext } from '../context.ts';
-import { freePlayStep } from '../views/free-play/view.ts';
-import { advisedStep } from '../guide/advice.ts';
+import type { RunContext } from '../context.ts';
 import { asksTimeout, optionsIn, withOptions } from '../engine/link-options.ts';
-import { entryOf, FIRST_CASE, FREE_PLAY, firstEntry, isCustom, modeEntries } from './menu.ts';
 import type { LabRun } from '../run.ts';
-import { COURSE, withSteps } from '../scenario/link.ts';
-import { stepsToRedrive, trial } from '../scenario/trial.ts';
-import situations from '../situations.json';
-import { labWords } from '../words.en.ts';
+import { COURSE } from '../scenario/link.ts';
+import { stepsToRedrive } from '../scenario/trial.ts';
+import { Answers } from '../views/cases/answers.ts';
 import { Attempt } from '../views/cases/attempt.ts';
-import { cases, extraCases, gateOf, mainCases, timeoutCase } from '../views/cases/cases.ts';
-import { askToClear, clearDialog } from '../views/cases/clear-dialog.ts';
-import { exhibitStyles } from '../views/cases/exhibit.ts';
-import { FirstDecision } from '../views/cases/first-decision.ts';
-import { type Choice, clearAnswers, isComplete, markOver, RESUME, saveAnchor, saveAnswers, savedAnswers } from '../views/cases/progress.ts';
-import { firstCase, gradeOf, recap, recapStyles, score } from '../views/cases/recap.ts';
+import { cases, mainCases, timeoutCase } from '../views/cases/cases.ts';
+import { askToClear } from '../views/cases/clear-dialog.ts';
+import { isComplete, markOver, RESUME, saveAnchor } from '../views/cases/progress.ts';
+import { firstCase } from '../views/cases/recap.ts';
 import { type CasesText, casesTexts } from '../views/cases/words.en.ts';
-
-export const styles: CSSResult[] = [decisionStyles, exhibitStyles, recapStyles];
-
-const RECAP = 'story-recap';
-
-/** The course's example, quarantined, fixed and approved. */
-const READY = withSteps(COURSE, 'c~s1-2~f~a');
-
-const challenges = [
-  { name: 'refused', anchor: 'story-refused', link: READY },
-  { name: 'expires_in_flight', anchor: 'story-expires-in-flight', link: READY },
-  { name: 'transient', anchor: 'story-transient', link: COURSE },
-] as const satisfies { name: Challenge; anchor: string; link: string }[];
-
-/** Only a link can put a message back into the DLQ. The gate controls reach every other prepared situation. */
-const examples = situations.filter(({ name }) => name === 'budget_used');
+import { labWords } from '../words.en.ts';
+import { allEntries, challengeAt, isExample, RECAP } from './entries.ts';
+import { entryOf, FIRST_CASE, FREE_PLAY, isCustom } from './menu.ts';
 
 interface Opened {
   id: string | undefined;
@@ -58,24 +28,20 @@ interface Opened {
   results: number;
 }
 
-export class CaseNavigator {
-  readonly firstDecision: FirstDecision;
+export class Navigator {
+  readonly answers: Answers;
   readonly #host: LabShell;
   readonly #run: LabRun;
-  readonly #answers = savedAnswers();
-  readonly #sentBody = trial(undefined, (engine) => engine.run('show').view.record.body.canonical);
   #last: Opened | undefined;
   /** The anchor that *Cases* returns to from another mode; at first, the first unanswered case. */
   lastCase: string = RESUME;
   /** The run that the learner left in Free play. */
   #freeRun = '';
-  /** The steps after which the last scenario's message can be redriven, if it ever can. */
-  #ready: { home: string; steps: string | undefined } | undefined;
 
   constructor(host: LabShell, run: LabRun) {
     this.#host = host;
     this.#run = run;
-    this.firstDecision = new FirstDecision(host, run);
+    this.answers = new Answers(host);
   }
 
   /** A link that was opened since has replaced the entry. */
@@ -111,9 +77,9 @@ export class CaseNavigator {
     return this.#opened?.attempt;
   }
 
-  /** What is on screen but not in the link. */
-  get omitted(): string {
-    return this.firstDecision.closeCopy ? this.#words.first.notShared : '';
+  /** The example of Free play is open, and nothing has been done to it. */
+  get isAtExample(): boolean {
+    return isExample(this.#opened?.id) && this.#opened?.results === this.#run.count;
   }
 
   get caseName(): string | undefined {
@@ -121,24 +87,7 @@ export class CaseNavigator {
   }
 
   entries(): MenuEntry[] {
-    const words = this.#words;
-    const lab = labWords[this.#host.language];
-    const text = toolsTexts[this.#host.language];
-    const status = (it: { name: string; correct: Choice }) => (gradeOf(it, this.#answers) === 'correct' ? '✓' : undefined);
-    const entry = (it: (typeof cases)[number]) => ({ id: it.anchor, title: words.cases[it.name].title, status: status(it) });
-    return [
-      { ...firstEntry(lab), status: status(firstCase) },
-      ...mainCases.map(entry).map((it, index) => ({ ...it, title: `${lab.menu.number(index + 2)}: ${it.title}` })),
-      { id: RECAP, title: words.recap },
-      ...modeEntries(this.#run, lab),
-      ...examples.map(({ link }) => ({ id: link, title: text.situations.names.budget_used, group: lab.modes.free })),
-      ...extraCases.map((it) => ({
-        ...entry(it),
-        status: `${words.aboutGate(gateNumber[gateOf(it)])} ${status(it) ?? ''}`.trim(),
-        group: words.groups.more,
-      })),
-      ...challenges.map(({ name, anchor }) => ({ id: anchor, title: words.challenges[name].title, group: words.groups.challenges })),
-    ];
+    return allEntries(this.#run, this.answers.all, this.#host.language);
   }
 
   /** Opens an entry at its start. An unknown anchor opens case 1. */
@@ -146,7 +95,7 @@ export class CaseNavigator {
     const run = this.#run;
     const id = wanted === RESUME ? this.#firstUnanswered() : wanted;
     const decided = cases.find(({ anchor }) => anchor === id);
-    const challenge = challenges.find(({ anchor }) => anchor === id);
+    const challenge = challengeAt(id);
     if (run.options.isFreePlay) this.#freeRun = run.link;
     if (isTourLink(id) && id !== RECAP && id !== FREE_PLAY) saveAnchor(id);
     else markOver();
@@ -155,9 +104,9 @@ export class CaseNavigator {
       this.#playFreely();
       return;
     }
-    run.options = { ...run.options, isAgent: false, isFreePlay: examples.some(({ link }) => link === id) };
+    run.options = { ...run.options, isAgent: false, isFreePlay: isExample(id) };
     if (decided) {
-      this.#mark(id, new Attempt(decided, run, (choice) => this.#record(decided.name, choice)));
+      this.#mark(id, new Attempt(decided, run, (choice) => this.answers.record(decided.name, choice)));
     } else if (challenge || id === RECAP) {
       run.present(challenge?.link ?? COURSE, id);
       this.#mark(id);
@@ -202,7 +151,7 @@ export class CaseNavigator {
   }
 
   /** Returns to the start of the case or challenge. In the recap it offers to clear the answers. */
-  reset(): void {
+  readonly reset = (): void => {
     const { id, attempt } = this.#opened ?? {};
     if (attempt) {
       attempt.restart();
@@ -213,14 +162,7 @@ export class CaseNavigator {
     } else {
       this.#restartScenario();
     }
-  }
-
-  #clear({ focusTask }: PanelContext): void {
-    this.#answers.clear();
-    clearAnswers();
-    this.open(FIRST_CASE);
-    focusTask();
-  }
+  };
 
   readonly #restartScenario = (): void => {
     this.#last = undefined;
@@ -233,42 +175,32 @@ export class CaseNavigator {
 
   #firstUnanswered(): string {
     // Another embedded lab may have had a later case alone.
-    const hasMissedFirst = !this.#host.layout && !this.#answers.has(firstCase.name) && !isComplete();
-    if (this.#answers.size === 0 || hasMissedFirst) return FIRST_CASE;
-    return mainCases.find(({ name }) => !this.#answers.has(name))?.anchor ?? RECAP;
-  }
-
-  /** Only the first choice in a case is scored. */
-  #record(name: string, choice: Choice): void {
-    // Another tab may have answered since this one opened.
-    for (const [answered, saved] of savedAnswers()) this.#answers.set(answered, saved);
-    if (!this.#answers.has(name)) this.#answers.set(name, choice);
-    saveAnswers(this.#host, this.#answers, this.#answers.size > cases.length);
+    const hasMissedFirst = !this.#host.layout && !this.answers.all.has(firstCase.name) && !isComplete();
+    if (this.answers.all.size === 0 || hasMissedFirst) return FIRST_CASE;
+    return mainCases.find(({ name }) => !this.answers.all.has(name))?.anchor ?? RECAP;
   }
 
   /** Stores that case 1 is finished, if it is. */
   recordFirstCase(): void {
     const { screen } = this.#run;
-    if (this.current === FIRST_CASE && screen?.task === 'done' && screen.charged === 1) this.#record(firstCase.name, 'redrive');
+    if (this.current === FIRST_CASE && screen?.task === 'done' && screen.charged === 1) this.answers.record(firstCase.name, 'redrive');
   }
 
   /** The next entry of the same group; after its last, the site's next page. */
-  #onward(context: PanelContext): LabAction {
-    const { text, hasCases, focusTask } = context;
+  onward({ text, focus }: RunContext): LabAction {
     const { nextPage } = this.#host;
     const { current } = this;
     const again = {
       name: 'again',
       label: text.actions.again,
-      run: isTourLink(this.#run.anchor ?? '') && current !== RECAP ? context.reset : this.#restartScenario,
+      run: isTourLink(this.#run.anchor ?? '') && current !== RECAP ? this.reset : this.#restartScenario,
     };
     const end = nextPage ? { name: 'next-page', label: nextPage.label, run: () => location.assign(nextPage.href) } : again;
-    if (!hasCases) return again;
     if (entryOf(this.#run) !== FIRST_CASE) {
       const open = this.#timeout();
       const run = () => {
         if (open) this.#navigate(open);
-        focusTask();
+        focus.onTask();
       };
       return open ? { name: 'next', label: this.#words.actions.next, run } : end;
     }
@@ -278,7 +210,7 @@ export class CaseNavigator {
     const run = () => {
       this.recordFirstCase();
       this.visit(next.id);
-      focusTask();
+      focus.onTask();
     };
     return { name: 'next', label: next.group || next.id === RECAP ? text.actions.next(next.title) : this.#words.actions.next, run };
   }
@@ -289,36 +221,8 @@ export class CaseNavigator {
     const view = run.screen?.view;
     if (this.attempt || !view || view.altered) return undefined;
     const home = withOptions(run.home, run.options);
-    if (this.#ready?.home !== home) this.#ready = { home, steps: stepsToRedrive(home) };
-    const { steps } = this.#ready;
+    const steps = stepsToRedrive(home);
     if (!steps) return undefined;
     return () => this.#mark(this.current, new Attempt(timeoutCase(home, steps, view.policy), run, () => undefined));
-  }
-
-  step(context: PanelContext): CaseStep {
-    const { screen, run, text } = context;
-    const { id, attempt, results } = this.#opened ?? {};
-    const words = this.#words;
-    const onward = () => this.#onward(context);
-    if (attempt) return attempt.step(context, words, onward(), this.#sentBody);
-    if (id === RECAP) {
-      const result = { code: '', words: score(this.#answers, words), tone: '' } as const;
-      const outlook = this.#host.nextPage?.outlook;
-      const open = (anchor: string): void => {
-        this.visit(anchor);
-        context.focusTask();
-      };
-      const parts = [recap(this.#answers, words, open), clearDialog(words, () => this.#clear(context))];
-      return { recap: parts, result, outlook, forward: onward(), actions: [] };
-    }
-    const challenge = challenges.find(({ anchor }) => anchor === id)?.name;
-    if (challenge) {
-      const { goal, lesson } = words.challenges[challenge];
-      if (screen.solved === challenge) return { task: [words.solved, lesson], forward: onward(), actions: [] };
-      const retry = { name: 'again', label: text.actions.again, run: context.reset };
-      return { task: [words.challenge, goal], ...(screen.forecasts.length > 0 ? { due: words.solve } : { forward: retry }) };
-    }
-    if (run.options.isFreePlay) return { ...freePlayStep(context), ...(results === run.count && { task: ['', text.situations.lead] }) };
-    return this.firstDecision.step(context, words, advisedStep(context, onward));
   }
 }

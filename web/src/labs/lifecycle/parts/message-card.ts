@@ -1,7 +1,7 @@
 // The message: its operation ID, short hash and body, with the field that fails or changed marked.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { BodyField, LabScreen } from '../../../core/view.ts';
-import type { LabContext } from '../context.ts';
+import type { RunContext } from '../context.ts';
 
 export const messageCardStyles = css`
   .message-card {
@@ -72,9 +72,10 @@ function bodyOf(all: BodyField[], isMarked: (field: BodyField) => boolean, isAge
   return html`${tool ? html`<b>${marked(shortened(tool.value.slice(1, -1)), isMarked(tool))}</b>` : nothing}${open}${shown.length > 0 ? shown.map(field) : close}`;
 }
 
-/** `hasMarks` is false while a mark would give an answer away. */
-export function messageCard(screen: LabScreen, { run, words }: LabContext, hasMarks: boolean): TemplateResult {
+/** `mayGiveHint` is false while a mark would give an answer away. Only a refusal is then marked. */
+export function messageCard(screen: LabScreen, { run, words }: RunContext, mayGiveHint: boolean): TemplateResult {
   const { view, gates, path, fields, candidate_fields: candidate } = screen;
+  const hasMarks = mayGiveHint || (view.record.hold !== null && !run.predictions.question);
   const { operation_id, operation_id_same, body } = view.record;
   const { isAgent } = run.options;
   const isUnreadable = gates.some(

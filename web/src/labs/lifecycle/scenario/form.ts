@@ -1,12 +1,17 @@
 // The dialog "Start with your own message". It keeps what was typed until the lab opens another custom scenario.
-import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { close } from '../../../ui/dialog.ts';
-import type { PanelContext } from '../context.ts';
+import type { LabShell } from '../../../ui/shell/lab-shell.ts';
+import type { LoadedContext } from '../context.ts';
 import { withOptions } from '../engine/link-options.ts';
+import { isCustom } from '../navigation/menu.ts';
+import type { Guidance } from '../parts/guided-parts.ts';
+import { showsForecast } from '../parts/result/forecast.ts';
+import type { LabRun } from '../run.ts';
 import { draftOf, FIELDS, type Field, type Review, review, type ScenarioDraft, withSchemaVersion } from './draft.ts';
 import { errorOf, type Finding, outlookOf } from './findings.ts';
-import { scenarioOf } from './link.ts';
+import { customWords, type FormWords } from './texts.ts';
 
 const EXAMPLE = {
   operation_id: 'email-41',
@@ -26,30 +31,54 @@ export class ScenarioForm {
   #home = '';
   /** The run's count of results right after Start. */
   #startedAt: number | undefined;
-  readonly #host: ReactiveControllerHost;
+  readonly #host: LabShell;
 
-  constructor(host: ReactiveControllerHost) {
+  constructor(host: LabShell) {
     this.#host = host;
   }
 
+  get #words(): FormWords {
+    return customWords[this.#host.language].form;
+  }
+
   /** From Start until the next action, the task is to share the scenario. */
-  shareTask({ run, formWords }: PanelContext): readonly string[] | undefined {
-    return run.count === this.#startedAt ? formWords.started : undefined;
+  shareTask(run: LabRun): readonly string[] | undefined {
+    return run.count === this.#startedAt ? this.#words.started : undefined;
+  }
+
+  /** Offers to add the field that keeps an author's own message in the DLQ. */
+  missingSchema(context: LoadedContext): Guidance | undefined {
+    const { screen, run, guideWords } = context;
+    const { schema, same_as_original } = screen.view.record.body;
+    const isMissing = isCustom(run.home) && schema === null && same_as_original && screen.guide.blocked_by === 'remediation';
+    if (!isMissing || !showsForecast(run) || screen.view.altered) return undefined;
+    const forward = { name: 'add-schema', label: guideWords.actions.addSchema, run: () => this.#addSchemaVersion(context) };
+    return { task: guideWords.steps.noSchema, gate: 'remediation', forward };
   }
 
   /** Opens the form on the lab's scenario, with `schema_version` added to its body. */
-  addSchemaVersion({ run, openDialog }: PanelContext): void {
+  #addSchemaVersion({ run, panels }: LoadedContext): void {
     this.#home = run.home;
     this.#draft = draftOf(withOptions(run.home, run.options));
     this.#set(this.#draft, 'body', withSchemaVersion(this.#draft.body));
-    openDialog('scenario');
+    panels.openDialog('scenario');
   }
 
-  render(context: PanelContext): TemplateResult {
-    const { text, formWords } = context;
-    const draft = this.#currentDraft(context);
-    this.#review ??= review(draft);
-    const result = this.#review;
+  /** Follows the lab's scenario, and reviews the draft, before each render. */
+  update({ home, options }: LabRun): void {
+    if (home !== this.#home && isCustom(home)) {
+      this.#draft = draftOf(withOptions(home, options));
+      this.#review = undefined;
+    }
+    this.#home = home;
+    this.#draft ??= { ...EXAMPLE, side_effect: this.#words.exampleName };
+    this.#review ??= review(this.#draft);
+  }
+
+  render(context: LoadedContext): TemplateResult | undefined {
+    const { text } = context;
+    const [draft, result, formWords] = [this.#draft, this.#review, this.#words];
+    if (!draft || !result) return undefined;
     const outlook = result.link && result.outcome ? outlookOf(result.outcome, formWords) : undefined;
     // A sandboxed frame blocks the submission of a <form>.
     const onKey = (event: KeyboardEvent) => {
@@ -74,26 +103,16 @@ export class ScenarioForm {
     </dialog>`;
   }
 
-  #currentDraft({ run, formWords }: PanelContext): ScenarioDraft {
-    if (run.home !== this.#home && scenarioOf(run.home).length > 0) {
-      this.#draft = draftOf(withOptions(run.home, run.options));
-      this.#review = undefined;
-    }
-    this.#home = run.home;
-    this.#draft ??= { ...EXAMPLE, side_effect: formWords.exampleName };
-    return this.#draft;
-  }
-
   #set(draft: ScenarioDraft, field: Field, value: string): void {
     this.#draft = { ...(this.#draft ?? draft), [field]: value };
     this.#review = undefined;
     this.#host.requestUpdate();
   }
 
-  #start(event: Event, { run, focusOn }: PanelContext): void {
+  #start(event: Event, { run, focus }: LoadedContext): void {
     const link = this.#draft && review(this.#draft).link;
     if (!link) {
-      focusOn('.scenario [aria-invalid=true]');
+      focus.on('.scenario [aria-invalid=true]');
       return;
     }
     close(event);
@@ -102,12 +121,12 @@ export class ScenarioForm {
     run.open(link);
     this.#home = run.home;
     this.#startedAt = run.count;
-    focusOn('[data-action=share]');
+    focus.on('[data-action=share]');
   }
 
-  #field(field: Field, draft: ScenarioDraft, result: Review, context: PanelContext): TemplateResult {
-    const [label, hint] = context.formWords.fields[field];
-    const error = errorOf(field, draft, result, context.text, context.formWords);
+  #field(field: Field, draft: ScenarioDraft, result: Review, context: LoadedContext): TemplateResult {
+    const [label, hint] = this.#words.fields[field];
+    const error = errorOf(field, draft, result, context.text, this.#words);
     const id = `scenario-${field}`;
     const value = live(draft[field]);
     const onInput = ({ target }: Event) => this.#set(draft, field, (target as HTMLInputElement).value);
@@ -124,12 +143,12 @@ export class ScenarioForm {
     </div>`;
   }
 
-  #fix(finding: Finding | undefined, draft: ScenarioDraft, { focusOn }: PanelContext): unknown {
+  #fix(finding: Finding | undefined, draft: ScenarioDraft, { focus }: LoadedContext): unknown {
     const fix = finding?.fix;
     if (!fix) return nothing;
     const apply = () => {
       this.#set(draft, fix.field, fix.value());
-      focusOn(`.scenario .${fix.field} :is(input, textarea)`);
+      focus.on(`.scenario .${fix.field} :is(input, textarea)`);
     };
     return html`<button class="fix" @click=${apply}>${fix.label}</button>`;
   }

@@ -4,3 +4,5 @@ import type { Control } from '../../../../core/types/exercises.ts';
 export type LabControl = Control | 'hold';
 
 export type Allows = (control: LabControl) => boolean;
+
+export const allowsEverything: Allows = () => true;

@@ -4,8 +4,8 @@ import type { View } from '../../../../core/view.ts';
 import { close } from '../../../../ui/dialog.ts';
 import { field, textField } from '../../../../ui/fields.ts';
 import type { ToolsText } from '../../../../ui/text/tools.ts';
-import type { Allows } from '../controls/allowed.ts';
 import type { LifecycleDesk } from '../../engine/drafts.ts';
+import type { Allows } from '../controls/allowed.ts';
 
 export function editor(
   title: string,

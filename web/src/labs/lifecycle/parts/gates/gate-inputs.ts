@@ -4,10 +4,11 @@ import { live } from 'lit/directives/live.js';
 import type { Action, Gate } from '../../../../core/view.ts';
 import { icon } from '../../../../ui/shell/icon.ts';
 import { segments } from '../../../../ui/shell/segments.ts';
+import type { RunContext } from '../../context.ts';
 import type { LabControl } from '../controls/allowed.ts';
-import type { LabContext } from '../../context.ts';
-import { readingOf, remediationFaults } from './gate-readings.ts';
 import { keyOf } from '../controls/keys.ts';
+import { readingOf, remediationFaults } from './gate-readings.ts';
+import type { Gates } from './gates.ts';
 
 const PENCIL = 'M4 20l1-4L16 5l3 3L8 19zM14 7l3 3';
 
@@ -26,13 +27,13 @@ const CONTROLS: Partial<Record<Gate, LabControl[]>> = {
   body: ['body'],
 };
 
-export const hasControl = (gate: Gate, { allows }: LabContext): boolean => (CONTROLS[gate] ?? []).some(allows);
+export const hasControl = (gate: Gate, { allows }: Gates): boolean => (CONTROLS[gate] ?? []).some(allows);
 
 /** False where a control is not allowed, or a candidate body is part of the input. The gate's sentence then shows that input. */
-export const showsWholeInput = (gate: Gate, { screen, allows }: LabContext): boolean =>
+export const showsWholeInput = (gate: Gate, { screen, allows }: Gates): boolean =>
   (CONTROLS[gate] ?? []).every(allows) && !(gate === 'body' && screen.view.request.candidate);
 
-function schemas({ screen: { view }, run, words, hasCases, isFreePlay, keepsCaseControls }: LabContext): unknown {
+function schemas({ screen: { view }, run, words }: RunContext, { inputs }: Gates): unknown {
   const { supported } = view;
   const choices = COURSE_SCHEMAS.map((it, index) => ({
     label: words.inputs.reads[index] ?? '',
@@ -41,8 +42,8 @@ function schemas({ screen: { view }, run, words, hasCases, isFreePlay, keepsCase
   }));
   const needed = [view.record.body.schema, view.request.candidate?.schema].filter((schema) => /^\d{1,9}$/.test(schema ?? '')).map(Number);
   const offered = [...new Set([1, 2, ...needed, ...supported])].sort((a, b) => a - b);
-  // The mode decides, and not the step, so that a press never replaces the control.
-  if (hasCases && (!isFreePlay || keepsCaseControls) && offered.length === 2 && choices.some(({ isOn }) => isOn))
+  // The view decides, and not the step, so that a press never replaces the control.
+  if (inputs !== 'full' && offered.length === 2 && choices.some(({ isOn }) => isOn))
     return segments('radio', words.inputs.schemas, choices);
   const version = (schema: number) => ({
     label: `v${schema}`,
@@ -52,7 +53,7 @@ function schemas({ screen: { view }, run, words, hasCases, isFreePlay, keepsCase
   return html`<span class="versions">${segments('checkbox', words.inputs.schemas, offered.map(version))}</span>`;
 }
 
-function clock({ screen: { view }, run: { desk }, text, words }: LabContext, isStory: boolean): unknown {
+function clock({ screen: { view }, run: { desk }, text, words }: RunContext, isBrief: boolean): unknown {
   const now = String(view.now);
   const born = view.record.created_at;
   const shown = desk.refusal('clock') ? now : desk.draft('clock', now);
@@ -61,20 +62,21 @@ function clock({ screen: { view }, run: { desk }, text, words }: LabContext, isS
       type="range"
       aria-label=${words.inputs.clock}
       min=${Math.min(born, view.now)}
-      max=${Math.max(born + view.policy.ttl + (isStory ? 0 : TICKS_AFTER_EXPIRY), view.now)}
+      max=${Math.max(born + view.policy.ttl + (isBrief ? 0 : TICKS_AFTER_EXPIRY), view.now)}
       .value=${live(shown)}
       @input=${(event: Event) => desk.type('clock', (event.target as HTMLInputElement).value)}
       @change=${() => desk.use('clock', now)}
-    /><span class="reading" aria-hidden="true">${words.inputs.age(Math.max(0, Number(shown) - born), view.policy.ttl)}</span>${isStory ? nothing : tick}`;
+    /><span class="reading" aria-hidden="true">${words.inputs.age(Math.max(0, Number(shown) - born), view.policy.ttl)}</span>${isBrief ? nothing : tick}`;
 }
 
 /** The gate's sentence has the same for screen readers. */
-export const reading = (gate: Gate, context: LabContext): unknown =>
+export const reading = (gate: Gate, context: RunContext): unknown =>
   html`<span class="reading" aria-hidden="true">${readingOf(gate, context).map(({ text, passes }) => html`<span class=${passes ? 'passing' : nothing}>${text}</span> `)}</span>`;
 
-/** A case has no +1 and no editor. */
-export function gateInput(gate: Gate, context: LabContext, isStory: boolean): unknown {
-  const { screen, run, allows, text, openDialog } = context;
+export function gateInput(gate: Gate, context: RunContext, gates: Gates): unknown {
+  const { screen, run, text, panels } = context;
+  const { allows } = gates;
+  const isBrief = gates.inputs === 'brief';
   const { inputs } = context.words;
   const { record, request } = screen.view;
   const name = text.gates.names[gate];
@@ -93,7 +95,7 @@ export function gateInput(gate: Gate, context: LabContext, isStory: boolean): un
       const { isUnreadable, isUnconfirmed } = remediationFaults(screen);
       const part = (control: unknown, fails: boolean) => html`<span class="part ${fails ? '' : 'passing'}">${control}</span>`;
       return [
-        allows('supported') ? part(schemas(context), isUnreadable) : nothing,
+        allows('supported') ? part(schemas(context, gates), isUnreadable) : nothing,
         allows('remediation') ? part(segments('checkbox', name, [fixed]), isUnconfirmed) : nothing,
       ];
     }
@@ -108,7 +110,7 @@ export function gateInput(gate: Gate, context: LabContext, isStory: boolean): un
         ]),
       ];
     case 'age':
-      return allows('clock') ? clock(context, isStory) : nothing;
+      return allows('clock') ? clock(context, isBrief) : nothing;
     case 'identity': {
       const operation_id = record.original_operation_id === 'other-operation' ? 'another-operation' : 'other-operation';
       return allows('operation_id') ? original(record.operation_id_same, 'restore_operation_id', { operation_id }) : nothing;
@@ -116,8 +118,8 @@ export function gateInput(gate: Gate, context: LabContext, isStory: boolean): un
     case 'body':
       return [
         allows('body') ? original(record.body.same_as_original, 'restore_body', 'change_one_byte') : nothing,
-        !isStory && (allows('body') || allows('candidate'))
-          ? html`<button aria-label=${inputs.edit} title=${inputs.edit} @click=${() => openDialog('editor')}>${icon(PENCIL)}</button>`
+        !isBrief && (allows('body') || allows('candidate'))
+          ? html`<button aria-label=${inputs.edit} title=${inputs.edit} @click=${() => panels.openDialog('editor')}>${icon(PENCIL)}</button>`
           : nothing,
       ];
     default:

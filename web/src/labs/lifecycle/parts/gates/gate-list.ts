@@ -1,42 +1,30 @@
 // The eight gates' inputs and controls. They keep their places at every checkpoint.
 import { html, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
-import type { Gate, GateRow, LiveGate } from '../../../../core/view.ts';
+import type { Gate, GateRow, LabScreen, LiveGate } from '../../../../core/view.ts';
 import { marksOf } from '../../../../ui/diagram/marks.ts';
 import { numberedName, redriveGateOf } from '../../../../ui/picture/gate-number.ts';
 import { keepInView } from '../../../../ui/shell/stop-layout.ts';
-import type { CaseStep } from '../../views/cases/case-step.ts';
-import type { LabContext } from '../../context.ts';
+import type { RunContext } from '../../context.ts';
+import type { LabWords } from '../../words.en.ts';
 import { fact } from './facts.ts';
-import { gateInput, hasControl, reading, showsWholeInput } from './gate-inputs.ts';
+import { gateInput, reading, showsWholeInput } from './gate-inputs.ts';
 import { readingOf } from './gate-readings.ts';
-import type { Last } from '../result/result.ts';
+import { changedGate, type Gates } from './gates.ts';
 
-/** By the action's name. The remaining actions change the body. */
-const GATE_OF_INPUT: Record<string, Gate> = {
-  approved: 'approval',
-  remediation_fixed: 'remediation',
-  supported: 'remediation',
-  effect_unknown: 'known_effect',
-  tick: 'age',
-  clock: 'age',
-  operation_id: 'identity',
-  restore_operation_id: 'identity',
-};
-
-/** The gate whose input the last command changed. */
-export function changedGate(last: Last): Gate | undefined {
-  if (typeof last !== 'object' || !('turned' in last)) return undefined;
-  const { turned } = last;
-  return GATE_OF_INPUT[String(typeof turned === 'object' ? Object.keys(turned) : turned)] ?? 'body';
+export interface ListSize {
+  /** `columns` are under the wide diagram's gates. `folded` rows show only the gate in question. */
+  form: 'columns' | 'rows' | 'folded';
+  /** Replaces the section's landmark. */
+  role?: 'group' | undefined;
+  /** Selects some of the gates, where the list is in two parts. */
+  isListed?: (gate: Gate) => boolean;
+  /** The row that the site scrolls to until an input is changed. */
+  awaited?: Gate | undefined;
 }
 
-/** On a phone, a case lists only the gate in question. */
-export const isFolded = ({ isOnSite, isNarrow }: LabContext, step: CaseStep | undefined): boolean =>
-  isOnSite && isNarrow && Boolean(step?.isStory);
-
 /** Gate 3 names the first of its two inputs that fails, so that it fits one line. */
-function describeInput({ gate, fact: input }: LiveGate, { screen, text, words }: LabContext): string {
+function describeInput({ gate, fact: input }: LiveGate, { screen, text, words }: RunContext): string {
   if (gate === 'known_effect') return words.effects[screen.effect];
   if ('body' in input && input.body.stored && input.body.candidate === false) return words.candidateDiffers;
   if (!('remediation' in input)) return fact(input, text);
@@ -45,9 +33,9 @@ function describeInput({ gate, fact: input }: LiveGate, { screen, text, words }:
   return covered && !fixed ? words.notMarkedFixed : version;
 }
 
-type Status = [verdict: keyof LabContext['words']['verdicts'] | undefined, sentence: string];
+type Status = [verdict: keyof LabWords['verdicts'] | undefined, sentence: string];
 
-function statusOf(row: GateRow, context: LabContext): Status {
+function statusOf(row: GateRow, context: RunContext, gates: Gates): Status {
   const { screen, words } = context;
   const live = screen.gates.find(({ gate }) => redriveGateOf(gate) === row.gate);
   const isOff = live?.is_off ?? row.verdict === 'off';
@@ -56,9 +44,9 @@ function statusOf(row: GateRow, context: LabContext): Status {
     .join(row.gate === 'remediation' ? '\n' : ' ');
   // After a redrive, three gates are not checked again, so their inputs may have changed since.
   if (!live)
-    return isOff ? ['off', own] : [undefined, row.verdict === 'passed' && showsWholeInput(row.gate, context) ? words.passedBefore : own];
+    return isOff ? ['off', own] : [undefined, row.verdict === 'passed' && showsWholeInput(row.gate, gates) ? words.passedBefore : own];
   // Whether the consumer can read the message is gate 3's verdict.
-  if (row.gate === 'remediation' && !context.showsNext)
+  if (row.gate === 'remediation' && gates.isEvidence)
     return [isOff ? 'off' : undefined, `${words.inputs.version(screen.view.record.body.schema)}\n${own}`];
   const passes = live.gate === screen.refusal?.refused_by ? 'wouldPass' : 'passes';
   // The gate's own mark is then still that of the redrive.
@@ -69,20 +57,13 @@ function statusOf(row: GateRow, context: LabContext): Status {
   return [isOff ? 'off' : is === 'inside' ? 'passes' : is === 'held' ? undefined : 'fails', own];
 }
 
-/** Nothing has a verdict while the learner must find it, or before the message has reached the DLQ. */
-function hasVerdicts({ screen, showsNext, isFree }: LabContext, step: CaseStep | undefined): boolean {
-  const hasOnlyReceived = screen.task === 'receive' || (screen.task === 'done' && screen.path.every(({ at }) => at === 'receive'));
-  return isFree && showsNext && !step?.due && !hasOnlyReceived;
-}
+/** Nothing has a verdict before the message has reached the DLQ. */
+const hasOnlyReceived = ({ task, path }: LabScreen): boolean =>
+  task === 'receive' || (task === 'done' && path.every(({ at }) => at === 'receive'));
 
 /** The gate that has refused the message, or else the one that would. */
-function decidingGate(context: LabContext, step: CaseStep | undefined): Gate | undefined {
-  const { screen } = context;
-  if (step?.unchecked && step.gate) return redriveGateOf(step.gate);
-  const { refused_by } = screen.refusal ?? {};
-  if (refused_by) return redriveGateOf(refused_by);
-  const blocking = step?.why ? screen.guide.blocked_by : undefined;
-  const gate = hasVerdicts(context, step) ? (step?.gate ?? blocking ?? screen.forecasts[0]?.transition.refused_by) : undefined;
+function decidingGate({ screen, missed, hasVerdicts, about }: Gates): Gate | undefined {
+  const gate = missed ?? screen.refusal?.refused_by ?? (hasVerdicts && (about ?? screen.forecasts[0]?.transition.refused_by));
   return gate ? redriveGateOf(gate) : undefined;
 }
 
@@ -93,43 +74,41 @@ interface Emphasis {
   inView: Gate | undefined;
 }
 
-function item(row: GateRow, { deciding, explained, inView }: Emphasis, context: LabContext, step: CaseStep | undefined): TemplateResult {
-  const { text, words, point } = context;
+function item(row: GateRow, { deciding, explained, inView }: Emphasis, context: RunContext, gates: Gates): TemplateResult {
+  const { text, words } = context;
+  const { point } = context.panels;
   const { gate } = row;
-  const [judged, sentence] = statusOf(row, context);
-  const isJudged = hasVerdicts(context, step) || gate === deciding;
-  const verdict = judged === 'off' || (isJudged && !step?.hasNoGates) ? judged : undefined;
-  const isSpelled = !step?.hasReadings && !showsWholeInput(gate, context);
+  const [judged, sentence] = statusOf(row, context, gates);
+  const isJudged = gates.hasVerdicts || gate === deciding;
+  const verdict = judged === 'off' || (isJudged && !gates.isSkipped) ? judged : undefined;
+  const isReading = gates.inputs === 'readings';
+  const isSpelled = !isReading && !showsWholeInput(gate, gates);
   const isRinged = gate === deciding && judged !== 'wouldPass';
   const kinds = { decides: gate === deciding, ringed: isRinged, explained: explained.includes(gate) && !isSpelled, spelled: isSpelled };
   // Rendering during an input's click would restore its `checked`, and so cancel its change event.
   const onClick = ({ target }: Event) => target instanceof HTMLInputElement || point(gate);
   return html`<li class="gate ${classMap(kinds)}" data-gate=${gate} @click=${onClick} @keyup=${() => point(gate)} ${keepInView(gate === inView)}>
     <b>${numberedName(gate, text.gates.names)}</b>
-    <span class="inputs">${step?.hasReadings ? reading(gate, context) : gateInput(gate, context, step?.isStory || context.keepsCaseControls)}</span>
+    <span class="inputs">${isReading ? reading(gate, context) : gateInput(gate, context, gates)}</span>
     <small class="status">${verdict ? html`<span class="verdict ${verdict}">${words.verdicts[verdict]}:</span> ` : nothing}${sentence}</small>
   </li>`;
 }
 
-/** `isListed` selects some of the gates, where the list is in two parts. */
-export function gateList(latest: LabContext, step?: CaseStep, isListed?: (gate: Gate) => boolean): TemplateResult {
-  // After an unchecked redrive, the inputs follow the picture, but gate 4 keeps what was known at the decision.
-  const result = step?.unchecked ? { ...step.unchecked, effect: latest.screen.effect } : latest.screen;
-  const context = { ...latest, screen: latest.travel.before ?? result };
-  const { screen, run, text, pointed, travel } = context;
-  const deciding = travel.leg ? undefined : decidingGate(context, step);
-  const folded = isFolded(context, step);
-  const changed = changedGate(run.last);
-  const refusing = step?.isStory && !screen.refusal ? undefined : deciding;
+export function gateList(latest: RunContext, given: Gates, { form, role, isListed, awaited }: ListSize): TemplateResult {
+  const { run, text, panels, travel } = latest;
+  // The inputs follow the picture.
+  const screen = travel.before ?? given.screen;
+  const context = { ...latest, screen };
+  const gates = { ...given, screen, hasVerdicts: Boolean(given.hasVerdicts) && !hasOnlyReceived(screen) };
+  const deciding = travel.leg ? undefined : decidingGate(gates);
+  const refusing = gates.isTerse && !screen.refusal ? undefined : deciding;
+  const { pointed } = panels.state;
   // The wide picture has one line for a sentence. In rows, removing one would move the controls below it.
-  const explained = context.hasControlsInPicture ? [pointed ?? refusing] : [pointed, refusing];
-  // An outcome makes the panel taller, which leaves room for the picture alone.
-  const isWaiting = context.allowed && context.isNarrow && !screen.can_rewind && screen.task !== 'done';
-  const awaited = isWaiting ? screen.view.redrive_gates.find(({ gate }) => hasControl(gate, context))?.gate : undefined;
-  const emphasis = { deciding, explained, inView: run.predictions.question ? undefined : folded ? deciding : (changed ?? awaited) };
+  const explained = form === 'columns' ? [pointed ?? refusing] : [pointed, refusing];
+  const inView = run.predictions.question ? undefined : form === 'folded' ? deciding : (changedGate(run.last) ?? awaited);
   const rows = screen.view.redrive_gates.filter(({ gate }) => isListed?.(gate) ?? true);
-  const kinds = { idle: context.isOpening, folded };
-  return html`<section class="side gates ${classMap(kinds)}" role=${isListed ? 'group' : (context.sectionRole ?? nothing)} aria-label=${text.gates.title}>
-    <ol>${rows.map((row) => item(row, emphasis, context, step))}</ol>
+  const kinds = { idle: Boolean(gates.isIdle), folded: form === 'folded' };
+  return html`<section class="side gates ${classMap(kinds)}" role=${role ?? nothing} aria-label=${text.gates.title}>
+    <ol>${rows.map((row) => item(row, { deciding, explained, inView }, context, gates))}</ol>
   </section>`;
 }

@@ -1,7 +1,7 @@
 // Each gate's input as text, where it has no control.
 import type { Gate, LabScreen } from '../../../../core/view.ts';
 import { marksOf } from '../../../../ui/diagram/marks.ts';
-import type { LabContext } from '../../context.ts';
+import type { RunContext } from '../../context.ts';
 
 /** Which of gate 3's two inputs fail. Its second check asks only about the schema. */
 export function remediationFaults({ gates }: LabScreen): { isUnreadable: boolean; isUnconfirmed: boolean } {
@@ -18,12 +18,12 @@ export interface Line {
   passes?: boolean;
 }
 
-function quarantineReading(screen: LabScreen, { inputs: { dlq } }: LabContext['words']): string {
+function quarantineReading(screen: LabScreen, { inputs: { dlq } }: RunContext['words']): string {
   const { quarantine } = marksOf(screen);
   return quarantine.is === 'refused' ? dlq.was(quarantine.state) : dlq[quarantine.is === 'held' ? 'inside' : quarantine.is];
 }
 
-function remediationReading({ screen, words }: LabContext): Line[] {
+function remediationReading({ screen, words }: RunContext): Line[] {
   const { inputs } = words;
   const { request, supported } = screen.view;
   const { isUnreadable, isUnconfirmed } = remediationFaults(screen);
@@ -33,7 +33,7 @@ function remediationReading({ screen, words }: LabContext): Line[] {
   return request.remediation_fixed ? [reads, { text: inputs.markedFixed, passes: true }] : [reads];
 }
 
-export function readingOf(gate: Gate, context: LabContext): Line[] {
+export function readingOf(gate: Gate, context: RunContext): Line[] {
   const { screen, text, words } = context;
   const { inputs } = words;
   const { record, request, policy } = screen.view;

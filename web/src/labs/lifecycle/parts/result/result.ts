@@ -5,10 +5,10 @@ import type { Announcement } from '../../../../ui/answer.ts';
 import { marksOf } from '../../../../ui/diagram/marks.ts';
 import { gateNumber } from '../../../../ui/picture/gate-number.ts';
 import type { Text } from '../../../../ui/text/en.ts';
-import { answerCode, codeOf } from './code.ts';
-import { stepName } from './steps.ts';
-import { rowsAt, stopped } from './refusal.ts';
 import type { LabWords } from '../../words.en.ts';
+import { answerCode, codeOf } from './code.ts';
+import { rowsAt, stopped } from './refusal.ts';
+import { stepName } from './steps.ts';
 
 /** What happened last. It is also the `answer` of the step event. */
 export type Last =

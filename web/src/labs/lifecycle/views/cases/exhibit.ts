@@ -2,7 +2,7 @@
 import { type CSSResult, css, html, type TemplateResult } from 'lit';
 import type { View } from '../../../../core/view.ts';
 import { keepInView } from '../../../../ui/shell/stop-layout.ts';
-import { taskStyles } from '../../parts/story/task-line.ts';
+import { taskStyles } from '../../parts/story/styles.ts';
 import type { CaseName } from './cases.ts';
 import type { CasesText } from './words.en.ts';
 

@@ -4,15 +4,20 @@ import type { LabScreen } from '../../../../core/view.ts';
 import { optionButtons } from '../../../../ui/decision/options.ts';
 import { decisionStyles } from '../../../../ui/decision/styles.ts';
 import type { Decision } from '../../../../ui/decision/table.ts';
-import type { CaseStep } from './case-step.ts';
-import { codeOf } from '../../parts/result/code.ts';
-import type { PanelContext } from '../../context.ts';
-import { actionsTaken } from '../../guide/advice.ts';
-import { entryOf } from '../../navigation/menu.ts';
+import type { LoadedContext } from '../../context.ts';
 import { playback } from '../../engine/playback.ts';
+import { entryOf } from '../../navigation/menu.ts';
+import type { Operations } from '../../parts/guided-parts.ts';
+import { messageCard } from '../../parts/message-card.ts';
+import type { GuidedParts } from '../../parts/parts.ts';
+import { codeOf } from '../../parts/result/code.ts';
+import { showsForecast } from '../../parts/result/forecast.ts';
+import { resultOf } from '../../parts/result/result.ts';
+import { taskStyles } from '../../parts/story/styles.ts';
 import type { LabRun } from '../../run.ts';
-import { taskStyles } from '../../parts/story/task-line.ts';
+import { type CaseStep, stepParts } from './case-step.ts';
 import { deadLetter, toolCall } from './decisions.ts';
+import { actionsTaken } from './first-case.ts';
 import { saveFirstFix } from './progress.ts';
 import type { CasesText } from './words.en.ts';
 
@@ -34,10 +39,10 @@ const dockStyles = css`
 const SHARED_STEPS = 2;
 
 /** The course's message or the agent's call is in the DLQ for the first time, and the learner has not yet tried to get it out. */
-function isUndecided({ screen, run, hasCases, isNested }: PanelContext): boolean {
+function isUndecided({ screen, run }: LoadedContext): boolean {
   const isOnlyReceived = screen.path.every(({ at }) => at === 'receive');
   const hasDecided = actionsTaken(screen).some((name) => name === 'supported' || name === 'hold');
-  return hasCases && !isNested && entryOf(run) !== undefined && isOnlyReceived && !hasDecided;
+  return entryOf(run) !== undefined && isOnlyReceived && !hasDecided;
 }
 
 export class FirstDecision {
@@ -81,39 +86,56 @@ export class FirstDecision {
     this.#latest = { option, copy: played?.screen, isRewound, count: run.count };
   };
 
+  /** A run that starts again has no tried option. */
+  onResult(): void {
+    if (this.#run.screen?.task === 'receive') this.#tried.clear();
+  }
+
   /** Replaces the advice while the question is open, and names the idea after the right answer. */
-  step(context: PanelContext, cases: CasesText, advised: CaseStep): CaseStep {
-    const decision = this.#decision;
-    const first = decision === toolCall ? { ...cases.first, ...cases.agent } : cases.first;
-    const { option, copy, isRewound } = this.#shown ?? {};
-    if (context.screen.task === 'receive') this.#tried.clear();
-    if (!context.showsNext) return advised;
-    if (option === decision.right) {
+  parts(context: LoadedContext, operations: Operations, cases: CasesText, advised: CaseStep): GuidedParts {
+    const { screen, run } = context;
+    const first = this.#decision === toolCall ? { ...cases.first, ...cases.agent } : cases.first;
+    const show = (step: CaseStep): GuidedParts => stepParts(context, operations, step);
+    if (!showsForecast(run)) return show(advised);
+    if (this.#shown?.option === this.#decision.right) {
       const { verdict, words } = first.right;
-      const needsApproval = context.screen.guide.advice === 'approve';
-      const lines = [isRewound && first.rewound, needsApproval && words].filter(Boolean);
-      const result = { code: codeOf(context.screen.view.record), verdict, words: lines.join('\n'), tone: 'good' } as const;
-      return { ...advised, ...(needsApproval && { task: [] }), why: '', result, hasTermsInResult: true };
+      const needsApproval = screen.guide.advice === 'approve';
+      const lines = [this.#shown.isRewound && first.rewound, needsApproval && words].filter(Boolean);
+      const result = { code: codeOf(screen.view.record), verdict, words: lines.join('\n'), tone: 'good' } as const;
+      return show({ ...advised, ...(needsApproval && { task: [] }), why: '', result, hasTermsInResult: true });
     }
-    if (!isUndecided(context)) return advised;
-    if (context.screen.guide.advice !== 'deploy') return { ...advised, hidesTakeaway: true };
+    if (!isUndecided(context)) return show(advised);
+    return screen.guide.advice === 'deploy' ? this.#question(context, operations, first) : show({ ...advised, hidesTakeaway: true });
+  }
+
+  #question(context: LoadedContext, operations: Operations, first: CasesText['first']): GuidedParts {
+    const { run, text, words } = context;
+    const decision = this.#decision;
+    const { option, copy } = this.#shown ?? {};
+    const screen = copy ?? context.screen;
+    const wrong = copy && first.wrong[option as WrongOption];
+    const asked: CaseStep = wrong
+      ? { task: [], due: first.again, result: { code: '', verdict: wrong.verdict, words: wrong.why, tone: 'held' } }
+      : { task: ['', ...first.setup], due: first.question, result: resultOf(run.last, screen, undefined, text, words) };
+    const parts = stepParts(context, operations, { ...asked, isStory: true, hasTerms: true, hasTermsInResult: true, hidesTakeaway: true });
     const buttons = Object.entries(first.options).map(([id, label]) => ({
       id,
       label,
       result: this.#tried.has(`${decision.id} ${id}`) ? first.wrong[id as WrongOption].result : undefined,
     }));
-    const inputs = optionButtons({ decision, option }, first.question, buttons, this.#choose);
-    const asked = {
-      task: ['', ...first.setup],
-      isStory: true,
-      hasTerms: true,
-      hasTermsInResult: true,
-      due: first.question,
-      hidesTakeaway: true,
-      options: { inputs, styles: dockStyles },
+    const options = optionButtons({ decision, option }, first.question, buttons, this.#choose);
+    const remark = `Consumer: ${words.remarks.unreadable(screen.view.record.body.schema)}`;
+    // The picture shows a wrong option's run, while the link, polls and events keep the learner's.
+    return {
+      ...parts,
+      story: copy ? parts.story : { ...parts.story, unseen: remark },
+      picture: { ...parts.picture, screen },
+      gates: { ...parts.gates, screen, inputs: 'readings' },
+      note: copy ? undefined : parts.note,
+      message: messageCard(screen, context, true),
+      // The model may have written another call.
+      question: { kind: 'options', options, isAboutMessage: !copy || (run.options.isAgent && copy.candidate_fields !== null) },
+      styles: dockStyles,
     };
-    if (!copy) return { ...asked, remark: `Consumer: ${context.words.remarks.unreadable(context.screen.view.record.body.schema)}` };
-    const { verdict, why } = first.wrong[option as WrongOption];
-    return { ...asked, task: [], due: first.again, result: { code: '', verdict, words: why, tone: 'held' }, copy };
   }
 }

@@ -1,31 +1,24 @@
-// On a phone, case 1 starts with the queue, the consumer and the bank. This keeps track of the diagram's other parts.
+// On a phone, case 1 starts with the queue, the consumer and the bank. These transitions keep track of the diagram's other parts.
 import type { StateName, Transition } from '../../../../core/view.ts';
 import { LATER_PARTS, type LaterPart } from '../../../../ui/diagram/parts.ts';
-import type { Leg } from '../../../../ui/diagram/travel.ts';
 
-export class Reveal {
-  /** A state that a wrong option has led to stays, although that run is rewound. */
-  readonly #reached = new Set<StateName>();
+export interface Reveal {
   /** The run's count of opened links when the case's first screen was shown. */
-  #openedAt: number | undefined;
+  readonly openedAt: number;
+  /** A state that a wrong option has led to stays, although that run is rewound. */
+  readonly reached: readonly StateName[];
+}
 
-  /** The case is at its first screen. */
-  restart(opened: number): void {
-    this.#reached.clear();
-    this.#openedAt = opened;
-  }
+export const restart = (opened: number): Reveal => ({ openedAt: opened, reached: [] });
 
-  /** False for a run that a link has opened, which did not come from that screen. */
-  isFollowing(opened: number): boolean {
-    return opened === this.#openedAt;
-  }
+/** The envelope has come along `path`, apart from the transitions that are still `ahead`. */
+export function advance(reveal: Reveal, path: Transition[], ahead: Transition[]): Reveal {
+  const isAhead = ({ from, to }: Transition): boolean => ahead.some((it) => it.from === from && it.to === to);
+  return { ...reveal, reached: [...new Set([...reveal.reached, ...path.filter((it) => !isAhead(it)).map(({ to }) => to)])] };
+}
 
-  /** Records how far the envelope has come along `path`, and returns the parts that are still ahead of it. */
-  advance(path: Transition[], leg: Leg | undefined): LaterPart[] {
-    const ahead = leg?.remaining ?? [];
-    const isAhead = ({ from, to }: Transition): boolean => ahead.some((it) => it.from === from && it.to === to);
-    for (const transition of path) if (!isAhead(transition)) this.#reached.add(transition.to);
-    // The first question is asked as soon as the message is in the DLQ.
-    return LATER_PARTS.filter((part) => !this.#reached.has(part === 'gates' ? 'QUARANTINED' : part));
-  }
+/** Undefined for a run that a link has opened, which did not come from the first screen. */
+export function unreached({ openedAt, reached }: Reveal, opened: number): LaterPart[] | undefined {
+  // The first question is asked as soon as the message is in the DLQ.
+  return opened === openedAt ? LATER_PARTS.filter((part) => !reached.includes(part === 'gates' ? 'QUARANTINED' : part)) : undefined;
 }

@@ -1,34 +1,66 @@
 // Free play: every action at any time, and no question.
 import type { LabAction } from '../../../../ui/shell/control-bar.ts';
-import type { CaseStep } from '../cases/case-step.ts';
-import type { PanelContext } from '../../context.ts';
-import { advisedStep, missingSchemaStep } from '../../guide/advice.ts';
-import { entryOf, FIRST_CASE } from '../../navigation/menu.ts';
+import type { LoadedContext } from '../../context.ts';
+import { adviceOf } from '../../guide/advice.ts';
+import { type Commands, commandsOf } from '../../parts/controls/commands.ts';
 import { moveAction } from '../../parts/controls/move-buttons.ts';
+import { guidedParts, startAgain } from '../../parts/guided-parts.ts';
+import type { GuidedParts } from '../../parts/parts.ts';
+import { showsForecast } from '../../parts/result/forecast.ts';
+import type { ScenarioForm } from '../../scenario/form.ts';
 
 const MOVES = ['receive_once', 'receive_cycle', 'hold', 'redrive', 'consume'] as const;
 
-function backToCase({ run, words, openEntry, focusTask }: PanelContext): LabAction {
-  const goBack = (): void => {
-    openEntry(entryOf(run) ?? FIRST_CASE);
-    focusTask();
-  };
-  return { name: 'back-to-case', label: words.detour.back, run: goBack };
+export interface FreePlay {
+  /** Introduces a prepared run until the next action. */
+  introduction: readonly string[] | undefined;
+  /** Undefined where the learner stays in the author's scenario. */
+  form: ScenarioForm | undefined;
+  reset(): void;
+  share(): void;
 }
 
-/**
- * The moves keep their places. The safe next step is the highlighted one, or else the forward button.
- * A learner who did not choose Free play gets the way back instead.
- */
-export function freePlayStep(context: PanelContext): CaseStep {
-  const { screen, text, showsNext, form, reset, isDetour } = context;
-  const { forward } = advisedStep(context, () => ({ name: 'again', label: text.actions.again, run: reset }));
-  const actions = MOVES.map((name) => ({
-    ...moveAction(name, context),
-    isPrimary: showsNext && !isDetour && name === forward?.name,
-    isEnabled: name !== 'hold' || screen.can_hold,
+const allMoves = (context: LoadedContext, commands: Commands, primary?: string): LabAction[] =>
+  MOVES.map((name) => ({
+    ...moveAction(name, context, commands),
+    isPrimary: name === primary,
+    isEnabled: name !== 'hold' || context.screen.can_hold,
   }));
-  if (isDetour) return { actions, forward: backToCase(context) };
+
+/** The safe next step is the highlighted move, or else the forward button. */
+export function freePlayView(context: LoadedContext, { introduction, form, reset, share }: FreePlay): GuidedParts {
+  const { run, words } = context;
+  const commands = commandsOf(context, reset);
+  const missingSchema = form?.missingSchema(context);
+  const { forward } = missingSchema ?? adviceOf(context, commands, () => startAgain(context, commands));
+  const task = introduction ?? missingSchema?.task ?? form?.shareTask(run);
   const isMove = MOVES.some((name) => name === forward?.name);
-  return { task: form.shareTask(context), ...missingSchemaStep(context), actions, ...(forward && !isMove && { forward }) };
+  const parts = guidedParts(
+    context,
+    { commands, share },
+    { task, gate: missingSchema?.gate, forward: isMove ? undefined : forward, actions: [] },
+  );
+  return {
+    ...parts,
+    story: { ...parts.story, setup: parts.story.setup && words.freePlay, reminder: words.freePlay, offersModes: true },
+    moves: allMoves(context, commands, showsForecast(run) ? forward?.name : undefined),
+  };
+}
+
+/** A gate's control on the first screen has opened Free play. The learner did not choose that, so the forward button is the way back. */
+export function detourView(context: LoadedContext, { reset, share }: Pick<FreePlay, 'reset' | 'share'>, goBack: () => void): GuidedParts {
+  const { screen, words } = context;
+  const commands = commandsOf(context, reset);
+  const parts = guidedParts(
+    context,
+    { commands, share },
+    { forward: { name: 'back-to-case', label: words.detour.back, run: goBack }, actions: [] },
+  );
+  return {
+    ...parts,
+    story: { ...parts.story, setup: words.detour.why, offersModes: true },
+    // The control that was just used keeps its form until the first move.
+    gates: screen.path.length === 0 ? { ...parts.gates, inputs: 'brief' } : parts.gates,
+    moves: allMoves(context, commands),
+  };
 }

@@ -1,19 +1,52 @@
-// The lab as a player of a given run: Play and Step in place of the actions, and the host's slot in place of the gates.
-import { html, type TemplateResult } from 'lit';
+// The view that plays a given run, such as a counterexample: Play and Step in place of the moves, and no gate controls.
 import type { LabAction } from '../../../../ui/shell/control-bar.ts';
-import { controlOf } from '../../parts/controls/commands.ts';
-import type { LabContext } from '../../context.ts';
+import type { RunContext } from '../../context.ts';
+import type { LabControl } from '../../parts/controls/allowed.ts';
+import { controlOf, historyCommands, undoAndReset } from '../../parts/controls/commands.ts';
+import { messageCard } from '../../parts/message-card.ts';
+import type { Parts } from '../../parts/parts.ts';
+import { pictureOf } from '../../parts/picture/picture.ts';
+import { resultOf } from '../../parts/result/result.ts';
 import type { Replay } from './replay.ts';
-import { board, standardControls } from '../../layout/board.ts';
 
-export function replayMode(context: LabContext, replay: Replay, forward: LabAction | undefined, verdict: unknown): TemplateResult {
+/** What the lab around a replay gives it. */
+export interface ReplayHost {
+  forward: LabAction | undefined;
+  /** Follows the result. */
+  verdict: unknown;
+  /** An empty list leaves out the shortcuts, and one without `effect` the bank. */
+  allowed: readonly LabControl[] | undefined;
+  share: (() => void) | undefined;
+  reset(): void;
+}
+
+export type ReplayParts = Parts & Pick<ReplayHost, 'verdict'>;
+
+export function replayView(context: RunContext, replay: Replay, { forward, verdict, allowed, share, reset }: ReplayHost): ReplayParts {
+  const { run, screen, text, words } = context;
   const { isPlaying } = replay;
-  const run = () => (isPlaying ? replay.pause() : replay.play());
-  const play = { isPlaying, isPrimary: !forward, isEnabled: context.screen.moments.length > 1, run };
-  return board(context, {
-    controls: { forward, play, step: controlOf('forward', context, context.run.canRedo), ...standardControls(context) },
-    side: html`<div class="side"><slot name="side"></slot></div>`,
-    messages: verdict,
-    hasToolbar: false,
-  });
+  const commands = historyCommands(context, reset);
+  const play = {
+    isPlaying,
+    isPrimary: !forward,
+    isEnabled: screen.moments.length > 1,
+    run: () => (isPlaying ? replay.pause() : replay.play()),
+  };
+  return {
+    picture: { ...pictureOf(context), remarks: 'always', hasBank: allowed?.includes('effect') ?? true, onGate: undefined },
+    gates: undefined,
+    message: messageCard(screen, context, false),
+    result: resultOf(run.last, screen, undefined, text, words),
+    verdict,
+    showResult: undefined,
+    controls: {
+      forward,
+      play,
+      step: controlOf('forward', commands, run.canRedo),
+      ...undoAndReset(commands),
+      share: share && { run: share },
+    },
+    keys: allowed?.length === 0 ? undefined : commands,
+    reference: { screen, hasHistory: true },
+  };
 }
