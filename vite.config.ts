@@ -75,6 +75,11 @@ const common: UserConfig = {
   define: { FORM: 'undefined' },
 };
 
+const BASE_MODULES = /\/(src\/(site\/(registry|structure)|core\/(core|links|manifest|pending-work|refused|storage)|ui\/(answer|base|clipboard|controls|core-client|download|facts|lab|predictions|shell\/(icon|lab-link|segments)|signs|text\/(en|th|language))|labs\/model-checker\/gates)|build\/manifests)\.ts/;
+
+/** Small modules of the main lab's first screen, most of which the other labs use too. */
+const SHELL_MODULES = /\/src\/(ui\/(shell\/(lab-shell|typed-number)|picture\/player|diagram\/motion)|labs\/lifecycle\/(navigation\/menu|views\/cases\/progress))\.ts|\/directives\/class-map\.js|\/decorate\.js/;
+
 function site(): UserConfig {
   const { input, plugin } = pages(path('web'));
   return {
@@ -91,7 +96,7 @@ function site(): UserConfig {
           chunkFileNames: ({ name }) => `assets/${name.replace(/^[\W_]+/, '').replace(/[^\w.-]/g, '_')}-[hash].js`,
           codeSplitting: {
             groups: [
-              { name: 'shared', test: /\/(src\/(site\/(registry|structure)|core\/(core|links|manifest|pending-work|refused|storage)|ui\/(answer|base|clipboard|controls|core-client|download|facts|lab|predictions|shell\/(icon|lab-link|segments)|signs|text\/(en|th|language))|labs\/model-checker\/gates)|build\/manifests)\.ts/ },
+              { name: 'shared', test: (id) => [BASE_MODULES, SHELL_MODULES].some((modules) => modules.test(id)) },
               { name: 'lifecycle-parts', test: /\/src\/(labs\/lifecycle\/(parts\/result\/.*|engine\/(lifecycle-client|link-options)|layout\/styles|navigation\/other-views|words\.en)|ui\/diagram\/diagram)\.ts/ },
               // Otherwise it would come with the words beside it, which the first picture needs.
               { name: 'note', test: /\/src\/ui\/note\.ts/ },

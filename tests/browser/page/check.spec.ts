@@ -218,8 +218,11 @@ for (const viewport of [{ width: 360, height: 560 }, windows.phone, windows.lapt
       const link = page.getByRole('link', { name: texts.th.lab.views.lifecycle });
       await expect(link).toBeInViewport({ ratio: 0.99 });
       for (const state of await page.locator('.diagram .state').all()) await expect(state).toBeInViewport({ ratio: 0.99 });
+      // The link has no position, also while the run still plays.
+      const wholeRun = /#1\.lifecycle\.[^.]+\.\.\.p3-1-12~f5$/;
+      expect(await link.getAttribute('href')).toMatch(wholeRun);
       await page.locator('[data-action=result]').click();
-      await expect(link).toHaveAttribute('href', /#1\.lifecycle\.[^.]+\.\.\.p3-1-12~f5$/);
+      await expect(link).toHaveAttribute('href', wholeRun);
     });
   });
 }

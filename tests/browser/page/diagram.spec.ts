@@ -29,21 +29,25 @@ const illegibleLabels = (lab: Lab) =>
       return new DOMRect(x, y + leading, width, height - 2 * leading);
     };
     const overlap = (a: DOMRect, b: DOMRect) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-    const arrowPoints = [...diagram.querySelectorAll<SVGPathElement>('.edge')].flatMap((arrow) =>
+    // The first screen's large figures take the room of the parts that are not drawn yet.
+    const drawn = <Part extends Element>(selector: string) =>
+      [...diagram.querySelectorAll<Part>(selector)].filter((it) => it.checkVisibility({ opacityProperty: true }));
+    const arrowPoints = drawn<SVGPathElement>('.edge').flatMap((arrow) =>
       Array.from({ length: arrow.getTotalLength() / 4 }, (_, index) => {
-        const { x, y } = arrow.getPointAtLength(index * 4).matrixTransform(matrix);
+        const { x, y } = arrow.getPointAtLength(index * 4).matrixTransform(arrow.getScreenCTM() as DOMMatrix);
         return new DOMRect(x, y);
       }),
     );
-    const labels = [...diagram.querySelectorAll('text:not(.number, .money text)')];
-    const obstacles = [...labels, ...diagram.querySelectorAll('.state, .tile, .message, .money, .attempt')];
+    const labels = drawn('text:not(.number, .money text)');
+    const obstacles = [...labels, ...drawn('.state, .tile, .message, .money, .attempt')];
     return labels.flatMap((label) => {
       const ink = inkOf(label);
+      const ownBox = label.matches('.attempts') ? diagram.querySelector('[data-state=RETRY]') : label.closest('.state');
       const problems = obstacles
-        .filter((other) => !other.contains(label) && overlap(ink, inkOf(other)))
+        .filter((other) => other !== ownBox && !other.contains(label) && overlap(ink, inkOf(other)))
         .map((other) => `overlaps ${other.textContent?.trim() || 'the message'}`);
       // The arrow to the DLQ passes behind RETRY.
-      if (!label.closest('[data-state=RETRY]') && arrowPoints.some((point) => overlap(ink, point))) problems.push('overlaps an arrow');
+      if (!ownBox?.matches('[data-state=RETRY]') && arrowPoints.some((point) => overlap(ink, point))) problems.push('overlaps an arrow');
       if (ink.left < card.left || ink.right > card.right) problems.push('leaves the card');
       if (Number.parseFloat(getComputedStyle(label).fontSize) * matrix.a < 12) problems.push('is too small');
       return problems.map((problem) => `${label.textContent} ${problem}`);
@@ -93,6 +97,8 @@ test.describe('on a first visit', () => {
 /** Runs that show every label, and the arrows that appear only when taken. */
 const RUNS = [
   '1.lifecycle...a',
+  '1.lifecycle...af',
+  '1.lifecycle.c...p5-2-30',
   '1.lifecycle.o~d',
   '1.lifecycle.o~x~o',
   '3.lifecycle.c..o',

@@ -38,11 +38,11 @@ const drawn = (place: Place): Promise<string[]> =>
 
 const WHOLE = [...STATES, 'gates'];
 
-/** Where each state and gate is within the diagram. */
+/** Where each state and gate is within the diagram. READY starts large, and so moves. */
 const places = (place: Place): Promise<number[][]> =>
   place.locator('svg.diagram').evaluate((diagram) => {
     const origin = diagram.getBoundingClientRect();
-    return [...diagram.querySelectorAll('.state rect, .redrive .target')].map((part) => {
+    return [...diagram.querySelectorAll('.state:not([data-state=READY]) rect, .redrive .target')].map((part) => {
       const { x, y, width, height } = part.getBoundingClientRect();
       return [x + width / 2 - origin.x, y + height / 2 - origin.y].map(Math.round);
     });

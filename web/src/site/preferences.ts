@@ -17,13 +17,16 @@ export function preferred<Value extends string>(name: 'lang' | 'theme', valid: r
   return sources.flatMap((source) => valid.filter((value) => value === source.get(name)))[0];
 }
 
-export function storePreference(name: 'lang' | 'theme', value: string): void {
-  // The address takes precedence, so an old value there would undo the choice on reload.
+/** The address takes precedence, so an old value there would undo the choice on reload, and pass it on in a link. */
+export function correctAddress(name: 'lang' | 'theme', value: string): void {
   const address = new URL(location.href);
-  if (address.searchParams.has(name)) {
-    address.searchParams.set(name, value);
-    history.replaceState(history.state, '', address);
-  }
+  if (!address.searchParams.has(name)) return;
+  address.searchParams.set(name, value);
+  history.replaceState(history.state, '', address);
+}
+
+export function storePreference(name: 'lang' | 'theme', value: string): void {
+  correctAddress(name, value);
   const stored = storedPreferences();
   stored.set(name, value);
   localStore.write(storageKeys.preferences, String(stored));

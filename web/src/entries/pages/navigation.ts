@@ -4,7 +4,7 @@ import { track } from '../../core/pending-work.ts';
 import type { SiteContext } from '../../site/context.ts';
 import { recordDecision } from '../../site/decided.ts';
 import { header } from '../../site/header.ts';
-import { preferred, storePreference } from '../../site/preferences.ts';
+import { correctAddress, preferred, storePreference } from '../../site/preferences.ts';
 import { type Addresses, names } from '../../site/registry.ts';
 import { skipLink } from '../../site/skip-link.ts';
 import { type Position, startSheets, stopBar } from '../../site/stop-bar.ts';
@@ -98,6 +98,14 @@ export function startNavigation(addresses: Addresses, renderContent?: RenderCont
   top.replaceChildren();
   startSheets(top);
   addEventListener('click', scrollToOpenedFold);
+  // Back and Forward reach entries from before the language or the theme was changed.
+  addEventListener('popstate', () => {
+    const { href } = location;
+    correctAddress('lang', context(chosenLanguage).language);
+    correctAddress('theme', theme);
+    // Chromium reports no new fragment where the query has changed too.
+    if (location.href !== href) dispatchEvent(new HashChangeEvent('hashchange', { newURL: location.href }));
+  });
   stopWindow.onChange = drawHeader;
   stopWindow.start();
   if (mainLab) {

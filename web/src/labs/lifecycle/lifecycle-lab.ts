@@ -20,7 +20,7 @@ import { RoomMeter } from './layout/room.ts';
 import { siteColumnLayout, sitePanelLayout } from './layout/site.ts';
 import { exerciseSizes, guidedSizes, replaySizes, type Sizes, type Space } from './layout/sizes.ts';
 import { styles } from './layout/styles.ts';
-import { entryOf, FIRST_CASE, FORM, firstEntry, isCustom, modeEntries, scenarioMenu } from './navigation/menu.ts';
+import { entryOf, FIRST_CASE, FORM, firstEntry, modeEntries, scenarioMenu } from './navigation/menu.ts';
 import { modeButtons, type Navigation } from './navigation/navigation.ts';
 import { Panels } from './panels/panels.ts';
 import type { LabControl } from './parts/controls/allowed.ts';
@@ -29,7 +29,7 @@ import { changedGate } from './parts/gates/gates.ts';
 import type { GuidedParts, Parts } from './parts/parts.ts';
 import { Travel } from './parts/picture/travel.ts';
 import { type Kept, LabRun } from './run.ts';
-import { COURSE, hasOwnMessage } from './scenario/link.ts';
+import { COURSE, hasOwnMessage, isCustom, withSteps } from './scenario/link.ts';
 import { isOver, RESUME, savedAnchor } from './views/cases/progress.ts';
 import { CasesView, firstScreen, isOpening } from './views/cases/view.ts';
 import { exerciseView, reachesGates } from './views/exercise/view.ts';
@@ -178,7 +178,7 @@ export class LifecycleLabElement extends LabShell {
       return;
     }
     run.open(link);
-    this.#startHome = run.home;
+    this.#startHome = withSteps(run.home, '', run.options.isAgent ? 'a' : '');
   }
 
   readonly #openEntry = (id: string, how: 'open' | 'visit' = 'visit'): void => {
@@ -201,6 +201,13 @@ export class LifecycleLabElement extends LabShell {
 
   readonly #reset = (): void => this.#run.reset(this.home ?? this.#run.home);
 
+  protected override linkToShare(): string | null {
+    const link = super.linkToShare();
+    const { isToolCall, options } = this.#run;
+    // The link's reader does not have this page's `subject`.
+    return link && isToolCall && !options.isAgent && this.tools ? this.tools.asAgentLink(link) : link;
+  }
+
   protected override omitted(): string {
     return this.guided?.omitted ?? '';
   }
@@ -221,7 +228,7 @@ export class LifecycleLabElement extends LabShell {
     const run = this.#run;
     this.#meter.update();
     if (changed.has('predicting')) run.setOptions({ isPredicting: this.predicting });
-    if (changed.has('subject')) run.setOptions({ isAgent: this.subject === 'agent' });
+    if (changed.has('subject')) run.setSubject(this.subject === 'agent');
     if (changed.has('start')) this.#openStart();
     if (run.screen && run.count !== this.#shown) this.#onResult();
     if (this.#view === 'cases') this.#cases.update(run, this.#travel);
@@ -258,12 +265,12 @@ export class LifecycleLabElement extends LabShell {
   #context(): RunContext | undefined {
     const { tools, language, way } = this;
     const run = this.#run;
-    const { screen, options } = run;
-    const scenario = tools?.textsFor(language, options.isAgent, hasOwnMessage(run.home), screen?.side_effect);
-    if (!screen || ((options.isAgent || screen.side_effect) && !scenario)) return undefined;
+    const { screen, isToolCall } = run;
+    const scenario = tools?.textsFor(language, isToolCall, hasOwnMessage(run.home), screen?.side_effect);
+    if (!screen || ((isToolCall || screen.side_effect) && !scenario)) return undefined;
     const context: RunContext = {
       ...{ run, screen, way, travel: this.#travel, panels: this.#panels, focus: this.#focus },
-      text: options.isAgent && scenario ? scenario.text : this.text,
+      text: isToolCall && scenario ? scenario.text : this.text,
       words: scenario?.lab ?? labWords[language],
       later: (part) => tools && scenario && part(tools, { ...context, text: scenario.text, guideWords: scenario.guide }),
     };

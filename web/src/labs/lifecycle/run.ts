@@ -13,7 +13,7 @@ import { type Draft, type LifecycleDesk, lifecycleDesk } from './engine/drafts.t
 import type { LabCommand, LifecycleEngine } from './engine/lifecycle-client.ts';
 import { type LinkOptions, optionsIn, withOptions, writeOptions } from './engine/link-options.ts';
 import type { Last } from './parts/result/result.ts';
-import { COURSE, withSteps } from './scenario/link.ts';
+import { COURSE, hasOwnMessage, isCustom, withSteps } from './scenario/link.ts';
 
 /** What the user has typed, which survives a crash of the core. */
 export interface Kept {
@@ -61,6 +61,8 @@ export class LabRun {
     tell.crashed(this.#host, { error, link: this.link, kept });
   });
   #isOperated = false;
+  /** The host asked for an agent's tool call. */
+  #hasAgentSubject = false;
 
   constructor(host: LabShell) {
     this.#host = host;
@@ -76,6 +78,11 @@ export class LabRun {
   /** The link that reopens the screen: a case's anchor, until the learner operates the lab. */
   get address(): string | null {
     return (this.#isOperated ? undefined : this.anchor) ?? this.screen?.link ?? null;
+  }
+
+  /** Whether the message is drawn and worded as an agent's tool call. */
+  get isToolCall(): boolean {
+    return this.options.isAgent || (this.#hasAgentSubject && isCustom(this.home));
   }
 
   /** The number of the current step. */
@@ -147,7 +154,7 @@ export class LabRun {
   /** Opens a link. One without options of the page keeps the current ones. */
   readonly open = (link: string): void => {
     if (!link) return;
-    const options = optionsIn(link) ?? this.options;
+    const options = this.#optionsFor(link);
     const screen = this.#call({ open: withOptions(link, options) }, options);
     if (isRefused(screen)) {
       this.#host.rejectLink(link, screen);
@@ -157,6 +164,22 @@ export class LabRun {
       this.#arrive(screen);
     }
   };
+
+  /**
+   * The option `isAgent` chooses the example from which a link stores its differences. So the host's subject does not add it to an
+   * author's scenario, whose message it could change.
+   */
+  #optionsFor(link: string): LinkOptions {
+    const own = optionsIn(link);
+    if (!this.#hasAgentSubject) return own ?? this.options;
+    if (own) return isCustom(link) ? own : { ...own, isAgent: true };
+    return hasOwnMessage(link) ? { ...this.options, isAgent: false } : this.options;
+  }
+
+  setSubject(isAgent: boolean): void {
+    this.#hasAgentSubject = isAgent;
+    if (!hasOwnMessage(this.home)) this.setOptions({ isAgent });
+  }
 
   setOptions(change: Partial<LinkOptions>): void {
     const before = this.options;

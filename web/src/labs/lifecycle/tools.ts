@@ -19,6 +19,7 @@ export { prediction } from './parts/prediction/question.ts';
 export { compactReference, fullReference } from './parts/reference/reference.ts';
 export { textView } from './parts/reference/toolbar.ts';
 export { textsFor } from './scenario/texts.ts';
+export { asAgentLink } from './scenario/trial.ts';
 
 export const styles: CSSResult[] = [
   factStyles,

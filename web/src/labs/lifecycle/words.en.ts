@@ -7,6 +7,7 @@ export const words = {
   title: 'An order keeps failing. Is it safe to send it again?',
   setup: 'A dead-letter queue (DLQ) holds messages that keep failing. A redrive sends one back for another attempt.',
   opening: ['A ฿100 order for a video review waits in a queue as a [message:message].', 'Your [worker#consumer:consumer], the program that takes orders from it, must charge once.'],
+  order: 'Order: a video review for ฿100',
   simulation: 'A simulation: no real queue, and no real money.',
   simulationLabel: 'Simulation',
   deliver: 'Send the order',
@@ -49,6 +50,8 @@ export const words = {
     edges: { fails: 'fails', retries: 'retries', succeeds: 'succeeds', consume: 'consume' },
     gates: 'The way back (redrive) has eight gates',
     finalGates: 'gates 3 to 7 again',
+    recheck: 'Recheck',
+    gate: (number: number) => `Gate ${number}`,
   },
   noGates: 'No gates this time: you are the only check',
   gatesOn: 'With the gates on, to check your choice',
@@ -76,6 +79,7 @@ export const words = {
     original: 'Original',
     changed: 'Changed',
     edit: 'Edit the message',
+    putBack: 'Shortcut: back to the DLQ',
   },
   effects: { none: 'No earlier side effect', unknown: 'May have charged already', happened: 'Already charged' },
   effectAdvice: {
@@ -112,6 +116,7 @@ export const words = {
     state === 'HELD'
       ? `HELD is final in this model.${gate ? ` A real team would fix what gate ${gate} refused, and request a new redrive.` : ''}`
       : `It was ${state}. ${why} In this lab, every refusal ends in HELD.`,
+  putBack: 'A shortcut put it back in the DLQ. No attempt ran, and its redrives still count. A failed consume would end in HELD, which is final.',
   placed: (state: string) => `This link has put the message in ${state}, as restoring a backup could.`,
   expired: { processed: 'It had expired, but was processed.', atReceive: 'Gate 5 guards only redrives; an ordinary delivery needs its own age check.' },
   passedAltered: 'Every gate that is turned on passed.',

@@ -4,7 +4,8 @@ import type { LabWords } from './words.en.ts';
 export const words: LabWords = {
   title: 'ออเดอร์ล้มเหลวซ้ำ ส่งใหม่ได้เลยไหม?',
   setup: 'Dead-letter queue (DLQ) คือคิวเก็บข้อความที่ล้มเหลวซ้ำ ๆ ส่วน redrive คือการส่งกลับไปลองอีกครั้ง',
-  opening: ['ออเดอร์จ้างตรวจวิดีโอ ฿100 เป็น [message:ข้อความ] ที่รอในคิว', 'ส่วน [worker#consumer:consumer] คือโปรแกรมที่หยิบออเดอร์จากคิว และต้องตัดเงินแค่ครั้งเดียว'],
+  opening: ['ลูกค้าสั่งตรวจวิดีโอราคา ฿100 ออเดอร์นี้รออยู่ในคิว เราเรียกว่า “[message:ข้อความ]”', 'ส่วน [worker#consumer:consumer] คือโปรแกรมที่หยิบออเดอร์จากคิว และต้องตัดเงินแค่ครั้งเดียว'],
+  order: 'ออเดอร์: ตรวจวิดีโอ ราคา ฿100',
   simulation: 'เป็นแบบจำลอง ไม่มีคิวจริงและเงินจริง',
   simulationLabel: 'แบบจำลอง',
   deliver: 'ส่งออเดอร์',
@@ -46,6 +47,8 @@ export const words: LabWords = {
     edges: { fails: 'ล้มเหลว', retries: 'ลองใหม่', succeeds: 'ประมวลผลได้', consume: 'consume' },
     gates: 'ทางส่งกลับ (redrive) มีด่านตรวจ (gate) 8 ด่าน',
     finalGates: 'ตรวจ gate 3 ถึง 7 ซ้ำ',
+    recheck: 'ตรวจซ้ำ',
+    gate: (number) => `Gate ${number}`,
   },
   noGates: 'รอบนี้ไม่มี gate คุณต้องตรวจเอง',
   gatesOn: 'ถ้ามี gate จะได้ผลแบบนี้',
@@ -73,6 +76,7 @@ export const words: LabWords = {
     original: 'เดิม',
     changed: 'ถูกแก้',
     edit: 'แก้ไขข้อความ',
+    putBack: 'ทางลัด: คืนเข้า DLQ',
   },
   effects: { none: 'ครั้งก่อนไม่เกิด side effect', unknown: 'อาจตัดเงินไปแล้ว', happened: 'ตัดเงินไปแล้ว' },
   effectAdvice: {
@@ -109,6 +113,7 @@ export const words: LabWords = {
     state === 'HELD'
       ? `ในแบบจำลองนี้ HELD เป็นสถานะสุดท้าย${gate ? ` ส่วนทีมจริงจะแก้เรื่องที่ติด gate ${gate} แล้วขอ redrive ใหม่` : ''}`
       : `ตอนนั้นเป็น ${state} แต่ ${why} ในแล็บนี้ถูกปฏิเสธแล้วจะเป็น HELD เสมอ`,
+  putBack: 'ใช้ทางลัดคืนเข้า DLQ โดยยังไม่ได้ประมวลผล และยังนับ redrive ที่ใช้ไปแล้ว\nถ้า consume ล้มเหลวจริง จะจบที่ HELD และไปต่อไม่ได้',
   placed: (state) => `ลิงก์นี้ย้ายข้อความมาไว้ที่ ${state} เหมือนถูกกู้คืนจาก backup`,
   expired: { processed: 'หมดอายุแล้ว แต่ยังถูกประมวลผล', atReceive: 'gate 5 ป้องกันเฉพาะการ redrive ส่วนการรับตามปกติต้องตรวจอายุเอง' },
   passedAltered: 'ผ่านทุก gate ที่ยังใช้ตรวจ',

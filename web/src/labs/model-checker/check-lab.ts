@@ -15,7 +15,7 @@ import { takeaway } from '../../ui/shell/takeaway.ts';
 import { type CheckContext, mainRun } from './findings.ts';
 import { FINAL } from './gates.ts';
 import { invariantsPanel } from './invariants.ts';
-import { asLink, atEnd, atStart, emptyRun, rulesIn } from './links.ts';
+import { asLink, atEnd, atStart, emptyRun, rulesIn, whole } from './links.ts';
 import { necessity } from './necessity.ts';
 import { gatesPanel, modelPanel } from './rule-panels.ts';
 import { course, type RuleChoice, written } from './rules.ts';
@@ -190,7 +190,7 @@ export class CheckLabElement extends LabShell {
     const context: CheckContext = { search, choice, offersDemo, isDuplicated, sideEffect: this.diagram?.screen?.side_effect, text, words, choose: this.#choose, play: (run) => void this.#play(run, false) };
     // In a phone's panel, it would cover the run.
     const hasRoomForSetup = !this.hasChosen || !this.layout || this.layout.hasColumn;
-    const views = way ? html`<div class="buttons views">${otherViews('check', link, way, text)}</div>` : nothing;
+    const views = way ? html`<div class="buttons views">${otherViews('check', whole(link), way, text)}</div>` : nothing;
     const panels = html`<div class="panels">${invariantsPanel(context)}${modelPanel(context)}</div>`;
     return html`${compact ? html`<h2 class="unseen">${words.title}</h2>` : labHeading(words.title, hasRoomForSetup ? words.setup : '')}
       <dlq-lab-lifecycle

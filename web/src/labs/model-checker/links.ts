@@ -27,6 +27,9 @@ export const emptyRun = (choice: RuleChoice): string => asLink(written(choice));
 /** The same run, before its first step. */
 export const atStart = (link: string): string => withFields(link, { position: '0' });
 
+/** The same run, after its last step. The main lab cannot play on from an earlier one. */
+export const whole = (link: string): string => (fieldOf(link, 'position') ? withFields(link, { position: '' }) : link);
+
 /** The same steps under these rules, after the last one. */
 export const atEnd = (link: string, choice: RuleChoice): string => withFields(link, { position: '', rules: written(choice) });
 

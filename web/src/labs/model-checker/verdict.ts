@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Report } from '../../core/report.ts';
 import { type AddressOf, labLink } from '../../ui/shell/lab-link.ts';
 import { type CheckContext, consequence, formatCount, mainRun, playButton, violations } from './findings.ts';
-import { hasEffect, stepIn } from './links.ts';
+import { hasEffect, stepIn, whole } from './links.ts';
 
 function summary(report: Report, context: CheckContext, link: string): { tone: string; headline: string; detail: string } {
   const { words, sideEffect } = context;
@@ -42,7 +42,7 @@ export function caption(context: CheckContext, link: string, way: AddressOf): un
   if (step === undefined) return html`<span>${title}</span>${playButton(run, context)}`;
   // A phone has room for only one of the two, and the sentence has the step too.
   const beside = way
-    ? labLink('lifecycle', text.lab.views.lifecycle, link, way)
+    ? labLink('lifecycle', text.lab.views.lifecycle, whole(link), way)
     : html`<progress aria-hidden="true" max=${run.actions.length} value=${step}></progress>`;
   return html`<span>${title}: ${words.step(step, run.actions.length)}</span>${beside}`;
 }

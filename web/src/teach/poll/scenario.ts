@@ -36,7 +36,7 @@ export function wordingOf({ move, isAgent, before }: Scenario, language: Languag
   const words = classTexts[language];
   const name = before.side_effect;
   const { text, lab } = textsFor(language, isAgent, Boolean(name), name);
-  const title = (isAgent && !name ? words.askAboutCall : words.ask)(text.moves[move]);
+  const title = (isAgent ? words.askAboutCall : words.ask)(text.moves[move]);
   if (name) return { title, text, lab, words };
   // Without a name the lab speaks of a payment, which an author's message need not be.
   const neutral = {

@@ -32,7 +32,9 @@ export interface DiagramInput extends GateRowInput {
   /** Replaces the line about the gates. It is above `missed`, if there is one. */
   caption: string | undefined;
   /** These keep their places, but are not drawn. */
-  unreached: LaterPart[] | undefined;
+  unreached?: LaterPart[] | undefined;
+  /** Lies over the drawing. */
+  overlay?: unknown;
   /** What is to the right of the consumer. */
   downstream: unknown;
 }
@@ -105,7 +107,7 @@ export function diagram(input: DiagramInput, description: string, words: Diagram
       'aside',
     );
   const finalCaption = isRefusedThere ? refusing || nothing : label([x, y + 32 * geometry.scale], words.diagram.finalGates);
-  const { heldByYou, failedAgain, budget } = words.diagram;
+  const { heldByYou, failedAgain } = words.diagram;
   const note = leg ? undefined : screen.is_holding ? heldByYou : marks.hasFailedAgain ? failedAgain : undefined;
   const layout = `${geometry.name} ${geometry.scale < 1 ? 'column' : ''}`;
   const used = path.flatMap(arrowsFor).map(({ edge }) => edge);
@@ -121,12 +123,12 @@ export function diagram(input: DiagramInput, description: string, words: Diagram
     ${path.map((transition) => draw(transition, 'taken'))}${usedLabels(used, geometry, words)}
     ${next ? draw(next, next.refused_by ? 'refusal' : 'ahead') : nothing}
     ${guard([geometry, words, isWorried], () => consumer(geometry, words, isWorried))}${input.downstream}
-    <g data-part="gates">${gateCaption({ ...input, next }, words)}${gateRow('redrive', input, budget, reached('redrive'))}</g>
-    ${hasFinalGates ? gateRow('consume', input, budget, reached('consume')) : nothing}
+    <g data-part="gates">${gateCaption({ ...input, next }, words)}${gateRow('redrive', input, words, reached('redrive'))}</g>
+    ${hasFinalGates ? gateRow('consume', input, words, reached('consume')) : nothing}
     ${hasFinalGates && geometry.name === 'wide' ? finalCaption : nothing}
     ${guard([geometry, words, current, goal, note], () => stateBoxes(geometry, { current, goal, note }, words))}
     ${input.hasAgent ? guard([geometry], () => agent(geometry)) : nothing}
     ${attempts(screen.view.policy.receive_budget, failedAttempts(input), geometry)}
     ${otherEnvelope(input)}${envelope(current, geometry, leg?.to)}
-  </svg></div>`;
+  </svg>${input.overlay}</div>`;
 }

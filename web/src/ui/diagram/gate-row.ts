@@ -3,8 +3,9 @@ import { nothing, svg } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Gate, GateRow, LabScreen, Transition, Verdict } from '../../core/view.ts';
 import { gateNumber, numberedName } from '../picture/gate-number.ts';
-import { type GateRowName, type Geometry, gateAt } from './geometry.ts';
+import { type Box, type GateRowName, type Geometry, gateAt, ROW_TILE_REACH } from './geometry.ts';
 import type { Marks } from './marks.ts';
+import type { DiagramWords } from './scenery.ts';
 import { box, label } from './shapes.ts';
 
 /** The size of a press on a gate. */
@@ -27,18 +28,35 @@ export const gatesOf = (row: GateRowName, { view }: LabScreen): GateRow[] => (ro
 export const refusalIndex = ({ at, refused_by }: Transition, screen: LabScreen): number | undefined =>
   at === 'receive' || !refused_by ? undefined : gatesOf(at, screen).findIndex(({ gate }) => gate === refused_by);
 
+/** The final gates run in the order 4, 5, 6, 7, 3, from right to left. Where their numbers have no caption, one tile stands for them all. */
+function rowTile({ screen, geometry, onGate, gateNames }: GateRowInput, verdicts: Verdict[], { diagram }: DiagramWords): unknown {
+  const refusing = gatesOf('consume', screen)[verdicts.indexOf('stopped')]?.gate;
+  const verdict = (['stopped', 'off', 'not_reached'] as const).find((it) => verdicts.includes(it)) ?? 'passed';
+  const { first, radius } = geometry.gates.consume;
+  const area = (half: number): Box => [-ROW_TILE_REACH, -half, 2 * ROW_TILE_REACH, 2 * half];
+  return svg`<g class="checkpoint consume"><g
+    data-icon="final"
+    class=${verdict}
+    transform="translate(${first.join(' ')})"
+    role=${onGate ? 'img' : nothing}
+    aria-label=${onGate ? (refusing ? numberedName(refusing, gateNames) : diagram.finalGates) : nothing}
+    tabindex=${onGate ? -1 : nothing}
+  >${box(area(TARGET / 2), 0, 'target')}${box(area(radius), radius / 2, 'tile')}${label([0, 4.5], refusing ? diagram.gate(gateNumber[refusing]) : diagram.recheck, 'number')}</g></g>`;
+}
+
 /** Only the first `reached` gates show their verdict. */
-export function gateRow(row: GateRowName, input: GateRowInput, budgetName: string, reached = Number.POSITIVE_INFINITY): unknown {
+export function gateRow(row: GateRowName, input: GateRowInput, words: DiagramWords, reached = Number.POSITIVE_INFINITY): unknown {
   const { screen, geometry, marks, missed, onGate, gateNames } = input;
   const gates = gatesOf(row, screen);
   const verdicts = marks.verdicts[row].map((verdict, index): Verdict => (verdict === 'off' || index < reached ? verdict : 'not_reached'));
   const isColumn = geometry.scale < 1;
   const { pitch, radius } = geometry.gates[row];
+  if (pitch === 0) return rowTile(input, verdicts, words);
   const reach = Math.min(Math.abs(pitch) / 2, TARGET / 2);
   const tile = ({ gate }: GateRow, index: number) => {
     const number = label([0, row === 'redrive' ? 5 : 4.5], String(gateNumber[gate]), 'number');
-    const words = isColumn && gate === 'redrive_budget' ? budgetName : gateNames[gate];
-    const name = row === 'redrive' && geometry.name === 'wide' ? label([0, radius + (isColumn ? 16 : 18)], words, 'actor') : nothing;
+    const title = isColumn && gate === 'redrive_budget' ? words.diagram.budget : gateNames[gate];
+    const name = row === 'redrive' && geometry.name === 'wide' ? label([0, radius + (isColumn ? 16 : 18)], title, 'actor') : nothing;
     return svg`<g
       data-icon=${row === 'redrive' ? gate : 'final'}
       class="${verdicts[index]} ${gate === missed ? 'missed' : ''}"

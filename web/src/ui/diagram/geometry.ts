@@ -12,6 +12,7 @@ export type GateRowName = 'redrive' | 'consume';
 
 interface GateRow {
   first: Point;
+  /** 0 draws one tile for the whole row. */
   pitch: number;
   radius: number;
   /** Continues from a gate that refuses to HELD. */
@@ -117,7 +118,7 @@ export const narrow: Geometry = {
   },
   gates: {
     redrive: { first: [40, 232], pitch: 38, radius: 13, toHeld: 'V211H154V202' },
-    consume: { first: [280, 97], pitch: -22, radius: 9, toHeld: 'V123H160V134' },
+    consume: { first: [240, 97], pitch: 0, radius: 11, toHeld: 'V123H160V134' },
   },
   refusal: 'M135 232V202',
   caption: [172, 263],
@@ -137,6 +138,15 @@ export const narrow: Geometry = {
 export function gateAt(row: GateRowName, index: number, { gates }: Geometry): Point {
   const { first, pitch } = gates[row];
   return [first[0] + index * pitch, first[1]];
+}
+
+/** Half the width of a tile that stands for a whole row. */
+export const ROW_TILE_REACH = 36;
+
+/** Where the message waits for a gate's verdict, so that the gate stays visible. */
+export function beforeGate(row: GateRowName, index: number, geometry: Geometry): Point {
+  const [x, y] = gateAt(row, index - (row === 'redrive' ? 0.5 : 1), geometry);
+  return [geometry.gates[row].pitch ? x : x + ROW_TILE_REACH + geometry.envelopeSize / 2, y];
 }
 
 /** Where the message rests: in its state's box, or beside RETRY, which is too low for it. */

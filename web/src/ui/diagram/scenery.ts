@@ -18,14 +18,20 @@ export interface DiagramWords {
     edges: Partial<Record<EdgeName, string>>;
     gates: string;
     finalGates: string;
+    /** The one tile of the final gates, and that tile when one of them refuses. */
+    recheck: string;
+    gate(number: number): string;
   };
 }
 
 /** The others are labelled once the run has used them. */
 const ALWAYS_LABELLED: EdgeName[] = ['fails', 'retries'];
 
-/** With a larger receive budget, only the counters show the attempts. */
+/** With a larger receive budget, a number replaces the dots. */
 const MAX_ATTEMPT_DOTS = 3;
+
+/** RETRY has room for the budget too while that has two digits. */
+const MAX_SHOWN_BUDGET = 99;
 
 export const edgeLabel = (edge: EdgeName, { edges }: Geometry, { diagram }: DiagramWords): unknown =>
   label(edges[edge][1], diagram.edges[edge]);
@@ -34,7 +40,8 @@ export function background(geometry: Geometry, words: DiagramWords): SVGTemplate
   const { name, dlq, edges } = geometry;
   // The narrow diagram has no room for the loop until it is taken.
   const idle = Object.entries(edges).filter(([edge]) => name === 'wide' || edge !== 'retries');
-  const idleArrow = (edge: EdgeName, path: string) => svg`<g data-part=${PART_OF_EDGE[edge] ?? nothing}>${arrow(path, 'idle')}</g>`;
+  const idleArrow = (edge: EdgeName, path: string) =>
+    svg`<g data-edge=${edge} data-part=${PART_OF_EDGE[edge] ?? nothing}>${arrow(path, 'idle')}</g>`;
   return svg`${arrowHeads}<g data-part="QUARANTINED">${box(dlq[0], 14, 'dlq')}${label(dlq[1], name === 'wide' ? words.diagram.dlq : 'DLQ', 'aside')}</g>
     ${idle.map(([edge, [path]]) => idleArrow(edge as EdgeName, path))}${ALWAYS_LABELLED.map((edge) => edgeLabel(edge, geometry, words))}`;
 }
@@ -43,7 +50,7 @@ export const usedLabels = (edges: (EdgeName | undefined)[], geometry: Geometry, 
   [...new Set(edges)].map((edge) => (edge && !ALWAYS_LABELLED.includes(edge) ? edgeLabel(edge, geometry, words) : nothing));
 
 export function consumer({ consumer: [[x, y], size] }: Geometry, { diagram }: DiagramWords, isWorried = false): SVGTemplateResult {
-  return svg`${label([x, y - size / 2 - 4], diagram.consumer, 'actor')}${centred('worker', [x, y], size, isWorried && 'worried')}`;
+  return svg`<g class="consumer">${label([x, y - size / 2 - 4], diagram.consumer, 'actor')}${centred('worker', [x, y], size, isWorried && 'worried')}</g>`;
 }
 
 export interface States {
@@ -75,8 +82,11 @@ export function stateBoxes(
 
 /** One dot for each attempt of the receive cycle, filled once it has failed. */
 export function attempts(budget: number, failed: number, { name, states }: Geometry): unknown {
-  if (budget > MAX_ATTEMPT_DOTS) return nothing;
   const [x, y, width, height] = states.RETRY;
+  if (budget > MAX_ATTEMPT_DOTS) {
+    const count = `${Math.min(failed, budget)}${budget > MAX_SHOWN_BUDGET ? '×' : `/${budget}`}`;
+    return svg`<g data-part="RETRY">${label([x + width - 8, y + height / 2 + 4.5], count, `attempts ${failed > 0 ? 'bad' : ''}`)}</g>`;
+  }
   const [pitch, radius] = name === 'wide' ? [16, 5.5] : [12, 4.2];
   const dot = (_: unknown, index: number) =>
     svg`<circle class="attempt ${index < failed ? 'failed' : ''}" cx=${x + width - (MAX_ATTEMPT_DOTS - index) * pitch} cy=${y + height / 2} r=${radius} />`;

@@ -158,6 +158,9 @@ export const diagramStyles = css`
     stroke: var(--line-strong);
     stroke-width: 1.5;
   }
+  .diagram .attempts {
+    text-anchor: end;
+  }
   .attempt.failed {
     fill: var(--held);
     stroke: var(--held);

@@ -1,7 +1,7 @@
 // The envelope's way to a result: along each arrow that it took, through each gate that the core evaluated, and to the consumer.
 import type { Gate, LabScreen, Transition } from '../../core/view.ts';
 import { gatesOf, refusalIndex } from './gate-row.ts';
-import { atConsumer, type GateRowName, type Geometry, gateAt, type Point, restOf } from './geometry.ts';
+import { atConsumer, beforeGate, type GateRowName, type Geometry, type Point, restOf } from './geometry.ts';
 import { arrowsOf, reachesConsumer } from './routes.ts';
 
 export interface Leg {
@@ -31,7 +31,6 @@ const MILLISECONDS = { arrow: 420, gate: 190, finalGate: 110, refusal: 550, call
 /** A long receive cycle shows its first transition and this many of its last. */
 const LAST_TRANSITIONS = 4;
 
-/** Stops just before each gate, so that the gate stays visible. */
 function throughGates(row: GateRowName, transition: Transition, screen: LabScreen, geometry: Geometry): Part[] {
   const refusal = refusalIndex(transition, screen);
   const gates = gatesOf(row, screen).slice(0, refusal === undefined ? undefined : refusal + 1);
@@ -40,7 +39,7 @@ function throughGates(row: GateRowName, transition: Transition, screen: LabScree
   const entry = (arrowsOf(transition, geometry)[0]?.path ?? '').replace(new RegExp(`(V${geometry.gates[row].first[1]}).*`), '$1');
   return gates.map(({ gate }, index) => ({
     ...{ pause: index === 0 ? MILLISECONDS.arrow : pause, routes: index === 0 ? [entry] : [] },
-    ...{ to: gateAt(row, index - (row === 'redrive' ? 0.5 : 1), geometry), evaluated: index, gate },
+    ...{ to: beforeGate(row, index, geometry), evaluated: index, gate },
   }));
 }
 

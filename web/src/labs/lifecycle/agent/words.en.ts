@@ -71,6 +71,7 @@ export const words: AgentWords = {
     title: 'A tool call keeps failing. Is it safe to run again?',
     diagram: { consumer: 'Tool', states: { READY: 'from the agent' } },
     opening: ['An [agent:AI agent] calls a tool to refund a ฿100 order.', 'The [worker:tool] must refund it once.'],
+    order: 'Tool call: refund ฿100',
     deliver: 'Run the agent',
     message: 'The tool call',
     bank: { name: 'Payment provider', total: 'refunded for a ฿100 order', unrecorded: 'Our records show no refund', request: 'Refund ฿100', again: 'Refund ฿100 again', lookup: 'Was it refunded?' },

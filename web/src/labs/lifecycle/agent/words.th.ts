@@ -71,6 +71,7 @@ export const words: AgentWords = {
     title: 'Tool call ล้มเหลวซ้ำ เรียกใหม่ได้เลยไหม?',
     diagram: { consumer: 'Tool', states: { READY: 'มาจาก agent' } },
     opening: ['[agent:AI agent] เรียก tool เพื่อคืนเงิน ฿100 ให้ลูกค้า', 'ตัว [worker:tool] ต้องคืนเงินแค่ครั้งเดียว'],
+    order: 'Tool call: คืนเงิน ฿100',
     deliver: 'ให้ agent ทำงาน',
     message: 'Tool call นี้',
     bank: { name: 'ระบบชำระเงิน', total: 'ยอดที่คืนไป (ออเดอร์ ฿100)', unrecorded: 'ระบบเราไม่มีบันทึกว่าคืนแล้ว', request: 'คืนเงิน ฿100', again: 'คืนเงินอีก ฿100', lookup: 'คืนเงินไปหรือยัง?', found: 'คืนแล้ว ฿100' },

@@ -174,6 +174,7 @@ export const embeddedStyles = css`
       display: none;
     }
   }
+  /* A compact lab must fit one window there, so it has no history. */
   .compact:is(.column, :has(.columns)) {
     & .below {
       display: none;

@@ -18,7 +18,7 @@ function gateSlots(context: RunContext, gates: Gates, message: unknown, room: Ro
   // An outcome makes the panel taller, which leaves room for the picture alone.
   const awaited = isNarrow(room) && !screen.can_rewind && screen.task !== 'done' ? firstControl : undefined;
   const list = (size?: Partial<ListSize>) => gateList(context, gates, { ...listSize(room), role, awaited, ...size });
-  if (room.gates === 'in-picture' || (room.gates === 'below' && isOnSite(room.placement)))
+  if (room.gates === 'in-picture' || (room.gates === 'listed' && isOnSite(room.placement)))
     return { inPicture: list(), afterPicture: message };
   if (room.gates === 'beside' || !firstControl) return { afterPicture: message, afterDock: list() };
   // In a host page, listed controls come first, because the exercise would look complete without them. The dock must stay within

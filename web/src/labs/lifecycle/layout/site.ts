@@ -52,10 +52,10 @@ export function siteColumnLayout(context: RunContext, given: GuidedParts, room: 
   return board(context, parts, room, {
     kinds: { full: true },
     caseName: navigation?.caseName,
-    above: [labHeading(words.title, story.setup || (story.reminder ?? '')), nothing, alteredNotice(context)],
+    above: [labHeading(words.title, story.setup || (story.reminder ?? '')), alteredNotice(context)],
     inPicture: [underDiagram(context, parts, room)],
     dock: {
-      ...storyDock(context, parts, [message, exhibit?.card]),
+      ...storyDock(context, parts, [isOpening && isNarrow(room) ? nothing : message, exhibit?.card]),
       header: [title, fixedMoves(context, parts)],
       footer: [isOpening ? simulationNotice(context) : nothing, navigation?.modes],
     },
@@ -70,14 +70,15 @@ export function sitePanelLayout(context: RunContext, given: GuidedParts, room: R
   const { story, question, message, moves } = shown;
   // The panel grows upwards, so the moves keep their places at its bottom.
   const parts = moves ? { ...shown, controls: { ...shown.controls, actions: moves } } : shown;
+  // Above the picture, the title would move it when it goes.
   const title = story.kind === 'opening' ? html`<p class="opening-title" aria-hidden="true">${words.title}</p>` : nothing;
   return board(context, parts, room, {
     kinds: { full: true },
     caseName: navigation?.caseName,
-    above: [labHeading(words.title, story.setup), title, alteredNotice(context)],
+    above: [labHeading(words.title, story.setup), alteredNotice(context)],
     inPicture: withExhibit(underDiagram(context, parts, room), parts, room),
     afterPicture: [story.kind === 'advice' ? message : nothing, story.offersModes ? navigation?.modes : nothing],
-    dock: storyDock(context, parts, [askedMessage(parts)]),
+    dock: { ...storyDock(context, parts, [askedMessage(parts)]), header: title },
     hasCounters: hasCounters(parts, room),
     isDiagramInView: question?.kind !== 'evidence' && isDiagramInView(context, parts, room),
   });

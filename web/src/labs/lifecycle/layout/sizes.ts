@@ -13,8 +13,8 @@ export interface Space {
 
 export interface Sizes {
   geometry: Geometry;
-  /** Each control is under its gate in the picture, or in a list below the picture or beside it. */
-  gates: 'in-picture' | 'below' | 'beside';
+  /** Each control is under its gate in the picture, in a list in the page's flow, or in a list beside the picture. */
+  gates: 'in-picture' | 'listed' | 'beside';
 }
 
 export type Room = Omit<Space, 'width'> & Sizes;
@@ -25,7 +25,7 @@ const WIDTHS = { wide: 800, compactSide: 600, side: 730, wideSide: 1320 };
 /** The border and padding around the diagram in a text column, in pixels. */
 const COLUMN_FRAME = 32;
 
-const NARROW: Sizes = { geometry: narrow, gates: 'below' };
+const NARROW: Sizes = { geometry: narrow, gates: 'listed' };
 
 const besideDiagram = (width: number): Sizes => ({ geometry: width >= WIDTHS.wideSide ? wide : narrow, gates: 'beside' });
 
@@ -33,7 +33,7 @@ function stacked({ placement, width }: Space, height: keyof typeof COLUMN_SIZES)
   if (isOnSite(placement)) return width >= WIDTHS.wide ? { geometry: wide, gates: 'in-picture' } : NARROW;
   if (placement === 'narrow-column') return NARROW;
   // A finger needs larger controls than fit under the gates, and a pinned dock would cover them.
-  return { geometry: column(width - COLUMN_FRAME, COLUMN_SIZES[height]), gates: placement === 'text-column' ? 'in-picture' : 'below' };
+  return { geometry: column(width - COLUMN_FRAME, COLUMN_SIZES[height]), gates: placement === 'text-column' ? 'in-picture' : 'listed' };
 }
 
 const isCompactTouch = ({ placement, isCompact }: Space): boolean => isCompact && placement === 'touch-column';
@@ -53,4 +53,4 @@ export const replaySizes = ({ width, isCompact }: Space): Sizes =>
 export const isFitted = ({ geometry }: Sizes): boolean => geometry.scale < 1;
 
 /** The narrow diagram has the gates' controls in rows below it. */
-export const isNarrow = ({ geometry, gates }: Sizes): boolean => geometry === narrow && gates === 'below';
+export const isNarrow = ({ geometry, gates }: Sizes): boolean => geometry === narrow && gates === 'listed';

@@ -8,6 +8,7 @@ import { bankStyles } from '../parts/picture/bank.ts';
 import { counterStyles } from '../parts/picture/counters.ts';
 import { outcomeStyles } from '../parts/picture/outcome.ts';
 import { taskStyles } from '../parts/story/styles.ts';
+import { openingStyles } from '../views/cases/opening-card.ts';
 import { barStyles } from './bar.ts';
 import { embeddedStyles } from './embedded-styles.ts';
 
@@ -48,6 +49,9 @@ const layout = css`
   .narrow-stage .scene:has(.figure) {
     width: min(100%, 26rem);
     margin-inline: auto;
+  }
+  .narrow-stage .exhibit-place:empty {
+    display: none;
   }
   .card.wide-stage {
     --controls-height: 11rem;
@@ -102,17 +106,6 @@ const layout = css`
   .full.on-site .board {
     min-height: min(100cqh, 50rem);
   }
-  .opening-title {
-    margin: 0;
-    font-size: var(--text-lg);
-    font-weight: 700;
-    &:lang(en) {
-      line-height: 1.25;
-    }
-  }
-  .lab-heading:not(:has(*)) {
-    display: none;
-  }
   @media (height < 740px) {
     .on-site .board:not(.columns) .narrow-stage .scene {
       max-width: 21.5rem;
@@ -130,6 +123,7 @@ export const styles: CSSResult[] = [
   outcomeStyles,
   taskStyles,
   layout,
+  openingStyles,
   barStyles,
   embeddedStyles,
 ];

@@ -1,7 +1,7 @@
 // The picker's entries that the first screen has; `entries.ts` has them all.
 import type { Menu, MenuEntry } from '../../../ui/shell/picker.ts';
 import type { LabRun } from '../run.ts';
-import { scenarioOf } from '../scenario/link.ts';
+import { isCustom, scenarioOf } from '../scenario/link.ts';
 import type { LabWords } from '../words.en.ts';
 
 export const FIRST_CASE = 'story';
@@ -12,8 +12,6 @@ export const FREE_PLAY = 'story-free';
 
 /** Opens the scenario form. */
 export const FORM = 'scenario';
-
-export const isCustom = (link: string): boolean => scenarioOf(link).length > 0;
 
 /** The entry of a run that no later case has started. */
 export function entryOf({ home, options }: LabRun): string | undefined {

@@ -7,7 +7,7 @@ import { layoutOf } from '../../../ui/shell/stop-layout.ts';
 import type { RunContext } from '../context.ts';
 import { asksTimeout, optionsIn, withOptions } from '../engine/link-options.ts';
 import type { LabRun } from '../run.ts';
-import { COURSE } from '../scenario/link.ts';
+import { COURSE, isCustom } from '../scenario/link.ts';
 import { stepsToRedrive } from '../scenario/trial.ts';
 import { Answers } from '../views/cases/answers.ts';
 import { Attempt } from '../views/cases/attempt.ts';
@@ -18,7 +18,7 @@ import { firstCase } from '../views/cases/recap.ts';
 import { type CasesText, casesTexts } from '../views/cases/words.en.ts';
 import { labWords } from '../words.en.ts';
 import { allEntries, challengeAt, isExample, RECAP } from './entries.ts';
-import { entryOf, FIRST_CASE, FREE_PLAY, isCustom } from './menu.ts';
+import { entryOf, FIRST_CASE, FREE_PLAY } from './menu.ts';
 
 interface Opened {
   id: string | undefined;

@@ -101,7 +101,7 @@ export function guidedParts(context: RunContext, operations: Operations, guidanc
       panels: 'all',
       hasHistory: true,
       hasTakeaway: true,
-      link: run.options.isAgent ? labLink('code', words.codeTool, 'agent-tool', way) : undefined,
+      link: run.isToolCall ? labLink('code', words.codeTool, 'agent-tool', way) : undefined,
     },
   };
 }

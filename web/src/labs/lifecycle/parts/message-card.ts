@@ -77,7 +77,7 @@ export function messageCard(screen: LabScreen, { run, words }: RunContext, mayGi
   const { view, gates, path, fields, candidate_fields: candidate } = screen;
   const hasMarks = mayGiveHint || (view.record.hold !== null && !run.predictions.question);
   const { operation_id, operation_id_same, body } = view.record;
-  const { isAgent } = run.options;
+  const isAgent = run.isToolCall;
   const isUnreadable = gates.some(
     ({ fact }) =>
       ('schema' in fact && !fact.schema.covered) || ('remediation' in fact && !fact.remediation.covered && !fact.remediation.of_candidate),

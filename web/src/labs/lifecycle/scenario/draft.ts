@@ -3,13 +3,15 @@ import type { Scenario } from '../../../core/lifecycle-inputs.ts';
 import { isRefused, type Refused } from '../../../core/refused.ts';
 import type { LabScreen } from '../../../core/view.ts';
 import { wholeNumber } from '../../../ui/shell/typed-number.ts';
+import { withOptions } from '../engine/link-options.ts';
+import type { LabRun } from '../run.ts';
 import { prepareRedrive, trial } from './trial.ts';
 
 export const FIELDS = ['operation_id', 'side_effect', 'body', 'receive_budget', 'redrive_budget', 'ttl', 'supported'] as const;
 
 export type Field = (typeof FIELDS)[number];
 
-export type ScenarioDraft = Record<Field, string>;
+export type ScenarioDraft = Record<Field, string> & { isAgent: boolean };
 
 export type Problem = Refused | 'required' | 'too_long';
 
@@ -54,14 +56,15 @@ export function review(draft: ScenarioDraft): Review {
     else Object.assign(start, STARTS[field](draft[field], start.policy));
   }
   if (Object.keys(problems).length > 0) return { problems };
-  const [{ link }, outcome] = trial(start, (engine) => [engine.run('show'), prepareRedrive(engine)] as const);
+  const [{ link }, outcome] = trial(start, (engine) => [engine.run('show', draft.isAgent ? 'a' : ''), prepareRedrive(engine)] as const);
   return link && link.length <= MAX_SCENARIO_LINK ? { problems, outcome, link } : { problems: { body: 'too_long' }, outcome };
 }
 
-/** The fields of the scenario that begins at `home`. */
-export function draftOf(home: string): ScenarioDraft {
-  const { view, side_effect } = trial(undefined, (engine) => engine.run({ open: home }));
+/** The fields of the run's scenario. */
+export function draftOf({ home, options, isToolCall }: LabRun): ScenarioDraft {
+  const { view, side_effect } = trial(undefined, (engine) => engine.run({ open: withOptions(home, options) }));
   return {
+    isAgent: isToolCall,
     operation_id: view.record.operation_id,
     side_effect: side_effect ?? '',
     body: view.record.body.canonical,

@@ -3,14 +3,15 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { close } from '../../../ui/dialog.ts';
 import type { LabShell } from '../../../ui/shell/lab-shell.ts';
+import { segments } from '../../../ui/shell/segments.ts';
 import type { LoadedContext } from '../context.ts';
 import { withOptions } from '../engine/link-options.ts';
-import { isCustom } from '../navigation/menu.ts';
 import type { Guidance } from '../parts/guided-parts.ts';
 import { showsForecast } from '../parts/result/forecast.ts';
 import type { LabRun } from '../run.ts';
 import { draftOf, FIELDS, type Field, type Review, review, type ScenarioDraft, withSchemaVersion } from './draft.ts';
 import { errorOf, type Finding, outlookOf } from './findings.ts';
+import { isCustom } from './link.ts';
 import { customWords, type FormWords } from './texts.ts';
 
 const EXAMPLE = {
@@ -59,19 +60,20 @@ export class ScenarioForm {
   /** Opens the form on the lab's scenario, with `schema_version` added to its body. */
   #addSchemaVersion({ run, panels }: LoadedContext): void {
     this.#home = run.home;
-    this.#draft = draftOf(withOptions(run.home, run.options));
+    this.#draft = draftOf(run);
     this.#set(this.#draft, 'body', withSchemaVersion(this.#draft.body));
     panels.openDialog('scenario');
   }
 
   /** Follows the lab's scenario, and reviews the draft, before each render. */
-  update({ home, options }: LabRun): void {
+  update(run: LabRun): void {
+    const { home } = run;
     if (home !== this.#home && isCustom(home)) {
-      this.#draft = draftOf(withOptions(home, options));
+      this.#draft = draftOf(run);
       this.#review = undefined;
     }
     this.#home = home;
-    this.#draft ??= { ...EXAMPLE, side_effect: this.#words.exampleName };
+    this.#draft ??= { ...EXAMPLE, side_effect: this.#words.exampleName, isAgent: run.isToolCall };
     this.#review ??= review(this.#draft);
   }
 
@@ -89,6 +91,7 @@ export class ScenarioForm {
     return html`<dialog class="scenario" aria-label=${formWords.title} @keydown=${onKey}>
       <h2>${formWords.title}</h2>
       <p class="note">${formWords.lead}</p>
+      ${this.#subject(draft)}
       <div class="fields">${FIELDS.map((field) => this.#field(field, draft, result, context))}</div>
       <div class="ending">
         <div class="outlook ${outlook?.isRedrivable ? 'good' : ''}">
@@ -103,7 +106,7 @@ export class ScenarioForm {
     </dialog>`;
   }
 
-  #set(draft: ScenarioDraft, field: Field, value: string): void {
+  #set<Name extends keyof ScenarioDraft>(draft: ScenarioDraft, field: Name, value: ScenarioDraft[Name]): void {
     this.#draft = { ...(this.#draft ?? draft), [field]: value };
     this.#review = undefined;
     this.#host.requestUpdate();
@@ -116,12 +119,20 @@ export class ScenarioForm {
       return;
     }
     close(event);
-    // The link was written for a queue message.
-    run.options = { ...run.options, isAgent: false, isFreePlay: true };
-    run.open(link);
+    run.open(withOptions(link, { ...run.options, isAgent: Boolean(this.#draft?.isAgent), isFreePlay: true }));
     this.#home = run.home;
     this.#startedAt = run.count;
     focus.on('[data-action=share]');
+  }
+
+  #subject(draft: ScenarioDraft): TemplateResult {
+    const { title, message, agent } = this.#words.subject;
+    const choice = (label: string, isAgent: boolean) => ({
+      label,
+      isOn: draft.isAgent === isAgent,
+      select: () => this.#set(draft, 'isAgent', isAgent),
+    });
+    return segments('radio', title, [choice(message, false), choice(agent, true)]);
   }
 
   #field(field: Field, draft: ScenarioDraft, result: Review, context: LoadedContext): TemplateResult {

@@ -25,5 +25,8 @@ export function withEffectUnknown(link: string): string {
 /** `[RULES, START, NAME]` as far as a link that the core wrote has them; empty for a built-in example. */
 export const scenarioOf = (link: string): string[] => fieldsFrom(link, 'rules');
 
+/** Whether the link has its own rules or message. */
+export const isCustom = (link: string): boolean => scenarioOf(link).length > 0;
+
 /** Whether the link brings a message or the name of a side effect. */
 export const hasOwnMessage = (link: string): boolean => scenarioOf(link).length > 1;

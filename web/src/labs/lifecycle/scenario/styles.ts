@@ -1,10 +1,13 @@
-// The styles of the scenario form, and of a side effect's name in the lab.
+// The styles of the scenario form.
 import { css } from 'lit';
 
 export const formStyles = css`
   dialog.scenario {
     width: 44rem;
     padding-block-end: 0;
+  }
+  .scenario .segments {
+    margin-block-start: 0.5rem;
   }
   .scenario .fields {
     display: grid;
@@ -71,12 +74,5 @@ export const formStyles = css`
     .scenario .fields {
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }
-  }
-  /* The name of a side effect may be one long word. */
-  .named .counters div:last-child dt {
-    max-width: min(11rem, 28cqi);
-  }
-  .named :is(.counters div:last-child dt, .side) {
-    overflow-wrap: anywhere;
   }
 `;

@@ -15,17 +15,19 @@ export interface CustomWords {
   message: Replaced;
   /** For a side effect with a name, in place of what assumes a payment. */
   named(name: string): Replaced;
+  /** For an agent's call with such a name, in place of what else assumes a refund or a consumer. */
+  namedCall(name: string): Replaced;
 }
 
 export const customWords = byLanguage(import.meta.glob<CustomWords>('./words.*.ts', { eager: true, import: 'words' }));
 
-/** The lab's text for a scenario. The agent's vocabulary is about a refund, so a named side effect has the message's. */
+/** The lab's text for a scenario. */
 export function textsFor(language: Language, isAgent: boolean, isCustom: boolean, name: string | null | undefined): ScenarioWords {
-  const agent = scenarioTexts.agent[language];
+  const base = scenarioTexts[isAgent ? 'agent' : 'message'][language];
+  if (!isCustom) return base;
+  const { message, named, namedCall } = customWords[language];
   // An author's call is not about the example's amount.
-  if (isAgent && !name) return isCustom ? over({ ...agent }, { lab: { bank: customWords[language].message.lab?.bank } }) : agent;
-  const usual = scenarioTexts.message[language];
-  if (!isCustom) return usual;
-  const { message, named } = customWords[language];
-  return over(over({ ...usual }, { ...message }), { ...(name && named(name)) });
+  const own = over({ ...base }, isAgent ? { lab: { bank: message.lab?.bank } } : { ...message });
+  if (!name) return own;
+  return over(over(own, { ...named(name) }), isAgent ? { ...namedCall(name) } : {});
 }

@@ -15,6 +15,14 @@ export function trial<Result>(start: Scenario | undefined, use: (engine: Lifecyc
   }
 }
 
+/** The same run as an agent's tool call. The core writes the message's differences from the other example, so it stays as it is. */
+export function asAgentLink(link: string): string | null {
+  return trial(undefined, (engine) => {
+    engine.run({ open: link });
+    return engine.run('show', `a${fieldOf(link, 'options') ?? ''}`).link;
+  });
+}
+
 /** Receives the message until that ends, then does the work that the guide advises before a redrive. */
 export function prepareRedrive(engine: LifecycleEngine, options = ''): LabScreen {
   let screen = engine.run({ act: 'receive_cycle' }, options);

@@ -7,6 +7,7 @@ export const form = {
   title: 'Start with your own message',
   lead: 'The whole scenario is stored in its link, so anyone who has the link can read it. Leave out personal data and secrets.',
   exampleName: 'Email sent',
+  subject: { title: 'Subject', message: 'A queue message', agent: 'An agent’s tool call' },
   /** A label and a hint. */
   fields: {
     operation_id: ['Operation ID', 'Stays the same across retries and redrives.'],
@@ -112,6 +113,37 @@ export const words: CustomWords = {
       reasons: {
         unknown: `Only the downstream system knows if “${name}” happened (gate 4): look up the operation ID there.`,
         happened: `“${name}” already happened (gate 4), and no fix or approval undoes that.`,
+      },
+    },
+  }),
+  namedCall: (name) => ({
+    text: {
+      answer: {
+        moved: {
+          READY: 'An agent is about to call its tool.',
+          SUCCEEDED: `The tool accepted the call. That alone does not prove “${name}”.`,
+        },
+        why: {
+          unknown_effect: `The call timed out after the tool started, so “${name}” may have happened.`,
+          operation_id_changed: 'The operation ID changed, so the downstream system would treat it as a new operation.',
+        },
+        next: {
+          unknown_effect: 'Look up this operation ID in the downstream system.',
+          expired: 'Find out whether the call is still wanted.',
+        },
+      },
+    },
+    lab: {
+      effectAdvice: { happened: `“${name}” already happened. Running the call again would duplicate it.` },
+      guide: { start: [FIRST_STEP, `The agent’s call should lead to “${name}”, but the tool does not accept its arguments.`] },
+    },
+    guide: {
+      steps: {
+        consume: ['The tool has not run yet.', 'Gates 3 to 7 check the call again before it does.'],
+        stop: [
+          `Stop: this call could duplicate “${name}”.`,
+          'Gate 4 guards only redrives. An ordinary call needs an idempotency key, and this tool uses none.',
+        ],
       },
     },
   }),

@@ -19,6 +19,7 @@ export const words: CustomWords = {
     title: 'เริ่มด้วยข้อความของคุณ',
     lead: 'สถานการณ์ทั้งหมดเก็บอยู่ในลิงก์ ใครมีลิงก์ก็อ่านได้ จึงไม่ควรใส่ข้อมูลส่วนบุคคลหรือความลับ',
     exampleName: 'ส่งอีเมล',
+    subject: { title: 'ประเภท', message: 'ข้อความในคิว', agent: 'Tool call ของ agent' },
     fields: {
       operation_id: ['Operation ID', 'ค่านี้คงเดิมทุกครั้งที่ retry และ redrive'],
       side_effect: ['ชื่อของ side effect', 'ไม่เกิน 60 ตัวอักษร ถ้าเว้นว่างจะใช้ “ตัดเงินลูกค้า”'],
@@ -96,6 +97,34 @@ export const words: CustomWords = {
       reasons: {
         unknown: `มีแต่ระบบปลายทางที่รู้ว่า “${name}” เกิดขึ้นหรือยัง (gate 4) ต้องค้น operation ID ในระบบนั้น`,
         happened: `“${name}” เกิดขึ้นแล้ว (gate 4) จะแก้โค้ดหรืออนุมัติก็ย้อนไม่ได้`,
+      },
+    },
+  }),
+  namedCall: (name) => ({
+    text: {
+      answer: {
+        moved: { READY: 'agent กำลังจะเรียก tool', SUCCEEDED: `tool รับคำสั่งแล้ว แต่ยังไม่ได้พิสูจน์ว่า “${name}” เกิดขึ้นจริง` },
+        why: {
+          unknown_effect: `timeout หลัง tool เริ่มทำงาน ดังนั้น “${name}” อาจเกิดขึ้นแล้ว`,
+          operation_id_changed: 'operation ID เปลี่ยน ระบบปลายทางจะถือว่าเป็นงานใหม่',
+        },
+        next: {
+          unknown_effect: 'ค้น operation ID นี้ในระบบปลายทาง',
+          expired: 'ตรวจว่ายังต้องทำ tool call นี้อยู่หรือไม่',
+        },
+      },
+    },
+    lab: {
+      effectAdvice: { happened: `“${name}” เกิดขึ้นแล้ว ถ้าเรียก tool อีกจะเกิดซ้ำ` },
+      guide: { start: ['ดูว่าการเรียกล้มเหลวอย่างไร:', `agent เรียก tool เพื่อ “${name}” แต่ tool ยังไม่รองรับ argument นี้`] },
+    },
+    guide: {
+      steps: {
+        consume: ['ตอนนี้ tool ยังไม่ได้ทำงาน', 'ก่อน tool ทำงาน จะตรวจ gate 3 ถึง 7 ซ้ำ'],
+        stop: [
+          `หยุดก่อน: ถ้าเรียกตอนนี้ “${name}” อาจเกิดซ้ำ`,
+          'gate 4 ป้องกันเฉพาะการ redrive ส่วนการเรียกตามปกติต้องใช้ idempotency key ซึ่ง tool นี้ยังไม่มี',
+        ],
       },
     },
   }),

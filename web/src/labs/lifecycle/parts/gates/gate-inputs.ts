@@ -69,6 +69,12 @@ function clock({ screen: { view }, run: { desk }, text, words }: RunContext, isB
     /><span class="reading" aria-hidden="true">${words.inputs.age(Math.max(0, Number(shown) - born), view.policy.ttl)}</span>${isBrief ? nothing : tick}`;
 }
 
+/** No move leads from REDRIVEN back to the DLQ, so the chapter's own test of gate 8 sets the state too. */
+function shortcut({ screen, run, words }: RunContext): unknown {
+  const isRedriven = screen.view.moves.some(({ name, starts_here }) => name === 'consume' && starts_here);
+  return html`<button data-action="put-back" aria-disabled=${!isRedriven} @click=${() => isRedriven && run.desk.act({ state: 'QUARANTINED' })}>${words.inputs.putBack}</button>`;
+}
+
 /** The gate's sentence has the same for screen readers. */
 export const reading = (gate: Gate, context: RunContext): unknown =>
   html`<span class="reading" aria-hidden="true">${readingOf(gate, context).map(({ text, passes }) => html`<span class=${passes ? 'passing' : nothing}>${text}</span> `)}</span>`;
@@ -122,6 +128,8 @@ export function gateInput(gate: Gate, context: RunContext, gates: Gates): unknow
           ? html`<button aria-label=${inputs.edit} title=${inputs.edit} @click=${() => panels.openDialog('editor')}>${icon(PENCIL)}</button>`
           : nothing,
       ];
+    case 'redrive_budget':
+      return [reading(gate, context), gates.hasShortcut ? shortcut(context) : nothing];
     default:
       return reading(gate, context);
   }

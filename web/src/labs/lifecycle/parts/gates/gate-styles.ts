@@ -88,6 +88,16 @@ export const gateStyles = css`
       color: var(--hand);
       border: 1px solid var(--idle);
     }
+    & [data-action='put-back'] {
+      flex: 1;
+      padding-inline: var(--space-1);
+      font-size: 1em;
+      line-height: 1.35;
+    }
+    & [aria-disabled='true'] {
+      color: var(--ink-soft);
+      border-color: var(--line);
+    }
     & [type='range'] {
       flex: 1 1 0;
       min-width: 44px;
@@ -151,7 +161,20 @@ export const gateStyles = css`
       margin-block-start: -1px;
     }
   }
-  @container (width >= 600px) {
+  /* A large default font leaves no room beside a gate's name. */
+  @container (width < 17rem) {
+    .narrow-stage .gate,
+    .board > .gates .gate {
+      grid-template-columns: minmax(0, 1fr);
+      & :is(.inputs, .reading) {
+        flex-wrap: wrap;
+      }
+      & .caption {
+        position: static;
+      }
+    }
+  }
+  @container (width >= 37.5rem) {
     .board:not(.columns) .gates:not(.folded, .wide-stage *) ol {
       grid-template-columns: minmax(0, 8fr) minmax(0, 7fr);
       column-gap: var(--space-2);
@@ -233,6 +256,11 @@ export const gateStyles = css`
       & button {
         margin-block-start: 2px;
         line-height: 1;
+      }
+      & [data-action='put-back'] {
+        flex: none;
+        height: auto;
+        line-height: 1.35;
       }
     }
   }

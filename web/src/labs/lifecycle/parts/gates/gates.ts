@@ -13,6 +13,8 @@ export interface Gates {
    * +1 and the editor. `readings` has no controls.
    */
   inputs: 'full' | 'guided' | 'brief' | 'readings';
+  /** Gate 8 has the shortcut that puts a redriven message back in the DLQ. */
+  hasShortcut?: boolean;
   /** The learner must find what the gates will do, so gate 3 does not say whether the consumer can read the message. */
   isEvidence: boolean;
   /** Each gate says whether it passes. Otherwise only one that has refused does. */
@@ -42,6 +44,7 @@ const GATE_OF_INPUT: Record<string, Gate> = {
   remediation_fixed: 'remediation',
   supported: 'remediation',
   effect_unknown: 'known_effect',
+  state: 'redrive_budget',
   tick: 'age',
   clock: 'age',
   operation_id: 'identity',

@@ -58,10 +58,10 @@ function figure(context: RunContext, picture: Picture, geometry: Geometry, facts
     path: isWithheld ? marks.path.filter(({ at }) => at === 'receive') : marks.path,
     skipped: picture.hasNoGates,
     ending: facts.isHarm ? 'harmed' : facts.isDoubtful && screen.task === 'done' ? 'doubtful' : '',
-    hasAgent: run.options.isAgent && !screen.side_effect,
+    hasAgent: run.isToolCall,
     isWorried: (facts.isHarm && !screen.is_holding) || facts.exchange === 'unreadable' || facts.exchange === 'timeout',
     caption: panels.state.pointed === 'final' ? finalGates() : picture.caption,
-    unreached: geometry.name === 'narrow' ? picture.unreached : undefined,
+    ...(geometry.name === 'narrow' && { unreached: picture.unreached, overlay: picture.opening }),
     downstream: downstream(facts, screen, geometry, words),
   };
   return diagram(input, text.lab.picture(state, marks.hasFailedAgain ? words.diagram.failedAgain : text.states[state]), words);

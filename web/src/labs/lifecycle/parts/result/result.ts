@@ -91,12 +91,21 @@ function isPlaced({ moments, view }: LabScreen): boolean {
   return typeof latest === 'object';
 }
 
+/** Whether the current step has put a message back in the DLQ that was redriven, and never processed. */
+function isPutBack({ moments, can_hold, path, accepted }: LabScreen): boolean {
+  const action = moments.find(({ place }) => place === 'here')?.action;
+  return (
+    can_hold && Object.hasOwn(Object(action), 'state') && accepted.length === 0 && path.at(-1)?.at === 'redrive' && !path.at(-1)?.refused_by
+  );
+}
+
 function describe(last: Last, screen: LabScreen, next: string, text: Text, words: LabWords): string {
   const { record, policy } = screen.view;
   if (typeof last === 'object') {
     if ('refusal' in last) return text.errors.of[last.refusal.code](last.refusal.detail);
     if ('refused' in last) return text.answer.refused[last.refused];
     if ('unchanged' in last) return text.answer.unchanged(last.unchanged);
+    if (isPutBack(screen)) return words.putBack;
     if ('turned' in last) return describeChange(last.turned, screen, next, text, words);
   }
   if (last === 'not_in_dlq') return words.notInDlq;

@@ -23,6 +23,13 @@ export const taskStyles: CSSResult = css`
       border: 0;
     }
   }
+  .opening-title {
+    font-size: var(--text-lg);
+    font-weight: 700;
+    &:lang(en) {
+      line-height: 1.25;
+    }
+  }
   .small-print {
     margin: 0;
     font-size: var(--text-sm);

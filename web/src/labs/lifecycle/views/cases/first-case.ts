@@ -3,9 +3,9 @@ import type { LabScreen } from '../../../../core/view.ts';
 import type { LabAction } from '../../../../ui/shell/control-bar.ts';
 import type { LoadedContext } from '../../context.ts';
 import { adviceOf } from '../../guide/advice.ts';
-import { isCustom } from '../../navigation/menu.ts';
 import type { Commands } from '../../parts/controls/commands.ts';
 import { codeOf } from '../../parts/result/code.ts';
+import { isCustom } from '../../scenario/link.ts';
 import type { CaseStep } from './case-step.ts';
 
 /** The names of the actions that led to the current step. */

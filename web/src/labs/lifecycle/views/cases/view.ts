@@ -1,14 +1,15 @@
 // The view of the cases. It has the first screen itself, and gets every other screen from `screens.ts`, which loads after that.
 import { marksOf } from '../../../../ui/diagram/marks.ts';
 import type { RunContext } from '../../context.ts';
-import { isCustom } from '../../navigation/menu.ts';
 import { cautiousCommands } from '../../parts/controls/commands.ts';
 import { firstGuidance } from '../../parts/guided-parts.ts';
 import type { GuidedParts } from '../../parts/parts.ts';
 import type { Travel } from '../../parts/picture/travel.ts';
 import { showsForecast } from '../../parts/result/forecast.ts';
 import type { LabRun } from '../../run.ts';
+import { isCustom } from '../../scenario/link.ts';
 import { stepParts } from './case-step.ts';
+import { openingCard } from './opening-card.ts';
 import { advance, type Reveal, restart, unreached } from './reveal.ts';
 
 /** Nothing has happened yet to the course's message or the agent's call. */
@@ -33,7 +34,8 @@ export class CasesView {
   }
 
   /** Adds the opening's words, and what the picture has yet to reveal, to the current screen. */
-  parts({ run, words }: RunContext, screen: GuidedParts): GuidedParts {
+  parts(context: RunContext, screen: GuidedParts): GuidedParts {
+    const { run, words } = context;
     const { story, picture, gates } = screen;
     const isRevealing = story.kind !== 'advice' && !run.anchor;
     const parts =
@@ -42,6 +44,7 @@ export class CasesView {
     return {
       ...parts,
       story: { ...story, kind: 'opening', task: ['', ...words.opening], hasTerms: true, setup: '', offersModes: true },
+      picture: { ...parts.picture, opening: openingCard(context) },
       gates: gates && { ...gates, isIdle: true },
     };
   }

@@ -43,6 +43,7 @@ export function freePlayView(context: LoadedContext, { introduction, form, reset
   return {
     ...parts,
     story: { ...parts.story, setup: parts.story.setup && words.freePlay, reminder: words.freePlay, offersModes: true },
+    gates: { ...parts.gates, hasShortcut: true },
     moves: allMoves(context, commands, showsForecast(run) ? forward?.name : undefined),
   };
 }
@@ -60,7 +61,7 @@ export function detourView(context: LoadedContext, { reset, share }: Pick<FreePl
     ...parts,
     story: { ...parts.story, setup: words.detour.why, offersModes: true },
     // The control that was just used keeps its form until the first move.
-    gates: screen.path.length === 0 ? { ...parts.gates, inputs: 'brief' } : parts.gates,
+    gates: screen.path.length === 0 ? { ...parts.gates, inputs: 'brief' } : { ...parts.gates, hasShortcut: true },
     moves: allMoves(context, commands),
   };
 }
