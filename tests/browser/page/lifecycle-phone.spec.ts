@@ -31,15 +31,27 @@ for (const language of ['th', 'en'] as const)
 test.describe('with motion', () => {
   test.use(moving);
 
-  test('the three figures move to their places', async ({ lab, page }) => {
-    await lab.holdTime();
-    await lab.picture.evaluate((diagram) =>
-      diagram.addEventListener('transitionrun', ({ target }) => (target as Element).setAttribute('data-moved', '')),
-    );
-    await lab.forward.click();
-    for (const part of ['[data-state=READY]', '.consumer > g', '.downstream > g'])
-      await expect(page.locator(part)).toHaveAttribute('data-moved');
-  });
+  for (const host of ['site', 'element'] as const)
+    test(`the three figures move, while the order’s card and the button stay until the question: ${host}`, async ({ page }) => {
+      const lab = new Lab(page, 'en');
+      await (host === 'site' ? open(page, './') : embed(page, host, {}));
+      const still = () => Promise.all([page.locator('.order'), lab.forward].map(boxOf));
+      const before = await still();
+      await lab.holdTime();
+      await lab.picture.evaluate((diagram) =>
+        diagram.addEventListener('transitionrun', ({ target }) => (target as Element).setAttribute('data-moved', '')),
+      );
+      await lab.forward.press('Enter');
+      for (const part of ['[data-state=READY]', '.consumer > g', '.downstream > g'])
+        await expect(page.locator(part)).toHaveAttribute('data-moved');
+      await lab.let(1000);
+      expect(await still()).toEqual(before);
+      await expect(lab.forward).toBeDisabled();
+      await lab.let(5000);
+      await expect(page.locator('.order')).toHaveCount(0);
+      await expect(page.locator('[data-option]')).toHaveCount(3);
+      await expect(lab.task).toBeFocused();
+    });
 });
 
 test('one tile stands for the final gates, and names the gate that refuses', async ({ lab, page }) => {

@@ -9,6 +9,9 @@ import { taskStyles } from '../parts/story/styles.ts';
 import { taskLine } from '../parts/story/task-line.ts';
 import { isNarrow, type Room } from './sizes.ts';
 
+/** Only the narrow diagram reveals its parts one by one. */
+export const partsFor = (parts: GuidedParts, room: Room): GuidedParts => (isNarrow(room) && parts.meanwhile) || parts;
+
 export const alteredNotice = ({ screen, text }: RunContext): unknown =>
   screen.view.altered ? html`<p class="problem">${text.lab.altered}</p>` : nothing;
 
@@ -40,6 +43,8 @@ export function storyDock({ words }: RunContext, parts: GuidedParts, more: unkno
     inputs: question?.kind === 'options' ? question.options : undefined,
     hasTerms: story.hasTermsInResult,
     styles,
+    // The opening gives no result away.
+    ...(story.kind === 'opening' && { isPending: false }),
   };
 }
 

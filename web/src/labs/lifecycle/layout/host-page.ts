@@ -11,6 +11,7 @@ import {
   fixedMoves,
   listSize,
   noteOrGates,
+  partsFor,
   placeOfGates,
   simulationNotice,
   storyDock,
@@ -49,7 +50,8 @@ function slotsOf(context: RunContext, parts: GuidedParts, room: Room): Slots {
   };
 }
 
-export function hostPageLayout(context: RunContext, parts: GuidedParts, room: Room, navigation: Navigation | undefined): TemplateResult {
+export function hostPageLayout(context: RunContext, given: GuidedParts, room: Room, navigation: Navigation | undefined): TemplateResult {
+  const parts = partsFor(given, room);
   const slots = slotsOf(context, parts, room);
   if (!hasBar(room, navigation !== undefined))
     return board(context, parts, room, { ...slots, dock: { ...slots.dock, footer: simulationNotice(context) } });

@@ -11,6 +11,7 @@ import {
   fixedMoves,
   listSize,
   noteOrGates,
+  partsFor,
   placeOfGates,
   simulationNotice,
   storyDock,
@@ -44,7 +45,7 @@ const isDiagramInView = (context: RunContext, parts: GuidedParts, room: Room): b
 
 export function siteColumnLayout(context: RunContext, given: GuidedParts, room: Room, navigation: Navigation | undefined): TemplateResult {
   const { words } = context;
-  const parts = onFirstScreen(context, given);
+  const parts = onFirstScreen(context, partsFor(given, room));
   const { story, message, exhibit } = parts;
   const isOpening = story.kind === 'opening';
   // The picture has the heading for screen readers.
@@ -66,7 +67,7 @@ export function siteColumnLayout(context: RunContext, given: GuidedParts, room: 
 
 export function sitePanelLayout(context: RunContext, given: GuidedParts, room: Room, navigation: Navigation | undefined): TemplateResult {
   const { words } = context;
-  const shown = onFirstScreen(context, given);
+  const shown = onFirstScreen(context, partsFor(given, room));
   const { story, question, message, moves } = shown;
   // The panel grows upwards, so the moves keep their places at its bottom.
   const parts = moves ? { ...shown, controls: { ...shown.controls, actions: moves } } : shown;

@@ -39,6 +39,8 @@ export interface GuidedParts extends Parts {
   note: TemplateResult | undefined;
   /** Moves that keep their places whatever the result says. */
   moves?: MoveAction[];
+  /** Replaces these parts where the picture is still mostly unrevealed, so that the screen does not look empty. */
+  meanwhile?: GuidedParts;
   /** For the question or the exhibit in the dock. */
   styles?: CSSResult;
 }

@@ -25,7 +25,7 @@ export interface Picture extends Staging {
   isWithheld?: boolean;
   /** The parts that a small picture leaves out until the message reaches them. */
   unreached?: LaterPart[] | undefined;
-  /** Fills the room of those parts, before the first press. */
+  /** Fills the room of those parts, until the message is in the DLQ. */
   opening?: unknown;
   /** When the consumer says whether it can read the message. */
   remarks: 'always' | 'on-failure' | 'never';

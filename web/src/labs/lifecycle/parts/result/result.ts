@@ -105,10 +105,10 @@ function describe(last: Last, screen: LabScreen, next: string, text: Text, words
     if ('refusal' in last) return text.errors.of[last.refusal.code](last.refusal.detail);
     if ('refused' in last) return text.answer.refused[last.refused];
     if ('unchanged' in last) return text.answer.unchanged(last.unchanged);
-    if (isPutBack(screen)) return words.putBack;
-    if ('turned' in last) return describeChange(last.turned, screen, next, text, words);
   }
   if (last === 'not_in_dlq') return words.notInDlq;
+  if (isPutBack(screen)) return words.putBack;
+  if (typeof last === 'object' && 'turned' in last) return describeChange(last.turned, screen, next, text, words);
   if (screen.is_holding) return screen.effect === 'happened' ? `${words.holding} ${words.effectAdvice.happened}` : words.holding;
   if (record.hold) return describeRefusal(record.hold, screen, text, words);
   const harm = duplicate(screen, words) || expiry(screen, words);

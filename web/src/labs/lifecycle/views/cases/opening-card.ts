@@ -10,8 +10,10 @@ export const openingStyles: CSSResult = css`
   .figure:focus-within .order {
     display: none;
   }
-  .figure:has(.order):not(:focus-within) {
+  .figure:has(.order) {
     position: relative;
+  }
+  .figure:has(.order.unsent):not(:focus-within) {
     & :is([data-state='READY'], .message, .agent) {
       translate: 0 8px;
       scale: 1.4;
@@ -45,7 +47,11 @@ export const openingStyles: CSSResult = css`
       transition:
         translate 0.5s,
         scale 0.5s,
+        clip-path 0.5s,
         opacity 0.3s;
+    }
+    [data-unreached] .downstream > .edge {
+      clip-path: inset(-9px) fill-box;
     }
   }
   .order {
@@ -59,7 +65,7 @@ export const openingStyles: CSSResult = css`
     border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-control);
     /* It comes from the envelope. */
-    &::before {
+    &.unsent::before {
       position: absolute;
       inset: auto auto 100% 18%;
       height: 8cqh;
@@ -81,5 +87,5 @@ export const openingStyles: CSSResult = css`
   }
 `;
 
-export const openingCard = (context: RunContext): TemplateResult =>
-  html`<div class="order"><b>${context.words.order}</b>${messageCard(context.screen, context, false)}</div>`;
+export const openingCard = (context: RunContext, state: 'unsent' | 'sent'): TemplateResult =>
+  html`<div class="order ${state}"><b>${context.words.order}</b>${messageCard(context.screen, context, false)}</div>`;

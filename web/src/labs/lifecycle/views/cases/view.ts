@@ -22,6 +22,19 @@ export function firstScreen(context: RunContext, reset: () => void, share: () =>
   return stepParts(context, { commands, share }, { ...firstGuidance(context, commands), isStory: isOpening(context.run) });
 }
 
+const asOpening = (context: RunContext, parts: GuidedParts, order: 'unsent' | 'sent'): GuidedParts => ({
+  ...parts,
+  story: { kind: 'opening', task: ['', ...context.words.opening], hasTerms: true, setup: '', offersModes: true },
+  picture: { ...parts.picture, opening: openingCard(context, order) },
+  gates: parts.gates && { ...parts.gates, inputs: 'brief', isIdle: true },
+});
+
+/** The button stays, but is not to be pressed: a late press would land on an option of the question that replaces it. */
+function whileDelivering(context: RunContext, { question: _, ...parts }: GuidedParts): GuidedParts {
+  const forward = { name: 'receive_cycle', label: context.words.deliver, isEnabled: false, run: context.travel.skip };
+  return { ...asOpening(context, parts, 'sent'), controls: { ...parts.controls, forward, due: undefined }, showResult: undefined };
+}
+
 export class CasesView {
   #reveal: Reveal | undefined;
 
@@ -35,17 +48,10 @@ export class CasesView {
 
   /** Adds the opening's words, and what the picture has yet to reveal, to the current screen. */
   parts(context: RunContext, screen: GuidedParts): GuidedParts {
-    const { run, words } = context;
-    const { story, picture, gates } = screen;
-    const isRevealing = story.kind !== 'advice' && !run.anchor;
-    const parts =
-      isRevealing && this.#reveal ? { ...screen, picture: { ...picture, unreached: unreached(this.#reveal, run.opened) } } : screen;
-    if (!isOpening(run)) return parts;
-    return {
-      ...parts,
-      story: { ...story, kind: 'opening', task: ['', ...words.opening], hasTerms: true, setup: '', offersModes: true },
-      picture: { ...parts.picture, opening: openingCard(context) },
-      gates: gates && { ...gates, isIdle: true },
-    };
+    const { run, travel } = context;
+    const ahead = screen.story.kind !== 'advice' && !run.anchor && this.#reveal ? unreached(this.#reveal, run.opened) : undefined;
+    const parts = { ...screen, picture: { ...screen.picture, unreached: ahead } };
+    if (isOpening(run)) return asOpening(context, parts, 'unsent');
+    return travel.leg && ahead?.includes('QUARANTINED') ? { ...parts, meanwhile: whileDelivering(context, parts) } : parts;
   }
 }
