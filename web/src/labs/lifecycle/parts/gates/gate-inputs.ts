@@ -72,7 +72,7 @@ function clock({ screen: { view }, run: { desk }, text, words }: RunContext, isB
 /** No move leads from REDRIVEN back to the DLQ, so the chapter's own test of gate 8 sets the state too. */
 function shortcut({ screen, run, words }: RunContext): unknown {
   const isRedriven = screen.view.moves.some(({ name, starts_here }) => name === 'consume' && starts_here);
-  return html`<button data-action="put-back" aria-disabled=${!isRedriven} @click=${() => isRedriven && run.desk.act({ state: 'QUARANTINED' })}>${words.inputs.putBack}</button>`;
+  return html`<button class="passing" data-action="put-back" aria-disabled=${!isRedriven} @click=${() => isRedriven && run.desk.act({ state: 'QUARANTINED' })}>${words.inputs.putBack}</button>`;
 }
 
 /** The gate's sentence has the same for screen readers. */

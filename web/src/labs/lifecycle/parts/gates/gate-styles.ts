@@ -59,7 +59,7 @@ export const gateStyles = css`
     border-radius: var(--radius-control);
   }
   .gate.ringed.spelled .status,
-  .gate.ringed .reading:has(.passing) > :not(.passing) {
+  .gate.ringed .inputs:has(.passing) .reading > :not(.passing) {
     margin-block: 2px;
     padding-inline: var(--space-2);
   }
