@@ -88,6 +88,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
       reach: async (page) => {
         await choose(page, texts.en.picker.kinds.scenario, 'redrive');
         await whole(page);
+        await openOfferedExperiment(page);
         const { settings, asTable, scenario } = flowTexts.en;
         for (const folded of [settings, asTable, scenario]) await page.locator('summary').filter({ hasText: folded }).click();
         const workers = page.locator('.settings label').filter({ has: page.getByText('workers', { exact: true }) }).locator('input');

@@ -19,7 +19,6 @@ import { forward } from '../exercise.ts';
 import { gradeClass } from '../gradebook.ts';
 import { expect, listen, speak, test, turnTo, whole } from '../lab.ts';
 import { windows } from '../stop-window.ts';
-import { openSimulator, solve } from '../decision.ts';
 
 test.use({ isNew: true });
 
@@ -52,10 +51,11 @@ test('a stop on the same page opens at its top, and Back, Previous and a reload 
     await expect(page.locator('select.picker')).toHaveValue(entry);
     await whole(page);
   };
-  await page.goto('./flow.html#hot-key');
-  await solve(page);
-  await openSimulator(page);
+  // The simulator is tall enough to scroll, and finishes no stop.
+  await page.goto('./flow.html#1.flow....hot-key~1~b1~r2400~k200~ks2~w8~ss1~q8/v3~until600000~whole~simulator');
+  await whole(page);
   await page.locator('.stop > .picture').evaluate((picture) => picture.scrollTo(0, picture.scrollHeight));
+  await expect(page.locator('.stop > .picture')).not.toHaveJSProperty('scrollTop', 0);
   await openMenu(page);
   await page.locator('.pager [rel=next]').click();
   await expectStop('poison');

@@ -71,4 +71,7 @@
           - text: Changed
         - button "Edit the message"
         - text: "Passes: Same body hash"
-      - listitem: "8. Redrive budget Passes: 0 of 1 used"
+      - listitem:
+        - text: 8. Redrive budget
+        - 'button "Shortcut: back to the DLQ" [disabled]'
+        - text: "Passes: 0 of 1 used"

@@ -71,4 +71,7 @@
           - text: ถูกแก้
         - button "แก้ไขข้อความ"
         - text: "ผ่าน: body hash เดิม"
-      - listitem: "8. โควตา redrive ผ่าน: ใช้ไป 0 จาก 1"
+      - listitem:
+        - text: 8. โควตา redrive
+        - 'button "ทางลัด: คืนเข้า DLQ" [disabled]'
+        - text: "ผ่าน: ใช้ไป 0 จาก 1"

@@ -8,7 +8,7 @@ import type { RunContext } from '../context.ts';
 import { asksTimeout, optionsIn, withOptions } from '../engine/link-options.ts';
 import type { LabRun } from '../run.ts';
 import { COURSE, isCustom } from '../scenario/link.ts';
-import { stepsToRedrive } from '../scenario/trial.ts';
+import { stepsToRedrive, trial } from '../scenario/trial.ts';
 import { Answers } from '../views/cases/answers.ts';
 import { Attempt } from '../views/cases/attempt.ts';
 import { cases, mainCases, timeoutCase } from '../views/cases/cases.ts';
@@ -32,6 +32,7 @@ export class Navigator {
   readonly answers: Answers;
   readonly #host: LabShell;
   readonly #run: LabRun;
+  readonly #sentBody = trial(undefined, (engine) => engine.run('show').view.record.body.canonical);
   #last: Opened | undefined;
   /** The anchor that *Cases* returns to from another mode; at first, the first unanswered case. */
   lastCase: string = RESUME;
@@ -106,7 +107,7 @@ export class Navigator {
     }
     run.options = { ...run.options, isAgent: false, isFreePlay: isExample(id) };
     if (decided) {
-      this.#mark(id, new Attempt(decided, run, (choice) => this.answers.record(decided.name, choice)));
+      this.#mark(id, new Attempt(decided, this.#sentBody, run, (choice) => this.answers.record(decided.name, choice)));
     } else if (challenge || id === RECAP) {
       run.present(challenge?.link ?? COURSE, id);
       this.#mark(id);
@@ -223,6 +224,6 @@ export class Navigator {
     const home = withOptions(run.home, run.options);
     const steps = stepsToRedrive(home);
     if (!steps) return undefined;
-    return () => this.#mark(this.current, new Attempt(timeoutCase(home, steps, view.policy), run, () => undefined));
+    return () => this.#mark(this.current, new Attempt(timeoutCase(home, steps, view.policy), this.#sentBody, run, () => undefined));
   }
 }

@@ -3,7 +3,6 @@ import type { LabScreen, View } from '../../../../core/view.ts';
 import { withOptions } from '../../engine/link-options.ts';
 import { playback } from '../../engine/playback.ts';
 import type { LabRun } from '../../run.ts';
-import { trial } from '../../scenario/trial.ts';
 import type { Case, Stage } from './cases.ts';
 import type { Choice } from './progress.ts';
 import { playedStage, type Stages } from './stages.ts';
@@ -13,7 +12,7 @@ export class Attempt {
   /** The facts when the question was asked, which the exhibit keeps. */
   readonly viewAtQuestion: View | undefined;
   /** The body that the producer sent. */
-  readonly sentBody = trial(undefined, (engine) => engine.run('show').view.record.body.canonical);
+  readonly sentBody: string;
   stages: Stages = [];
   /** The outcome of a redrive without checks. It is only played, so that the learner's run never has a gate off. */
   unchecked: LabScreen | undefined;
@@ -23,7 +22,8 @@ export class Attempt {
   /** The run's count of results when the current stage was shown. */
   #shownAt = 0;
 
-  constructor(opened: Case, run: LabRun, onChoice: (choice: Choice) => void) {
+  constructor(opened: Case, sentBody: string, run: LabRun, onChoice: (choice: Choice) => void) {
+    this.sentBody = sentBody;
     this.case = opened;
     this.#run = run;
     this.#onChoice = onChoice;
