@@ -3,6 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { th } from '../../../web/src/ui/text/th.ts';
 import { faults } from '../axe.ts';
+import { openSimulator, solve } from '../decision.ts';
 import { expect, openExperiment, testOf, turnTo } from '../lab.ts';
 import { expectShared } from '../shared-link.ts';
 import { thaiDrawnAlike } from '../thai-font.ts';
@@ -79,6 +80,8 @@ test('the crash points lead to a run and back, and its questions are taken along
     await expect(own.getByRole('alert')).toHaveText(agent.said.ownRefused);
     await page.locator('.picker').selectOption('crash');
     await expect(page.getByRole('heading', { name: 'A consumer crashes', level: 1 })).toBeVisible();
+    await solve(page);
+    await openSimulator(page);
     await expect(page.locator('.matrix .row')).toHaveCount(23);
   });
   await turnTo(page, start);
