@@ -38,6 +38,8 @@ export class Navigator {
   lastCase: string = RESUME;
   /** The run that the learner left in Free play. */
   #freeRun = '';
+  /** Caches the steps after which the last scenario's message can be redriven, which take a run of the core to find. */
+  #ready: { home: string; steps: string | undefined } | undefined;
 
   constructor(host: LabShell, run: LabRun) {
     this.#host = host;
@@ -222,7 +224,8 @@ export class Navigator {
     const view = run.screen?.view;
     if (this.attempt || !view || view.altered) return undefined;
     const home = withOptions(run.home, run.options);
-    const steps = stepsToRedrive(home);
+    if (this.#ready?.home !== home) this.#ready = { home, steps: stepsToRedrive(home) };
+    const { steps } = this.#ready;
     if (!steps) return undefined;
     return () => this.#mark(this.current, new Attempt(timeoutCase(home, steps, view.policy), this.#sentBody, run, () => undefined));
   }
