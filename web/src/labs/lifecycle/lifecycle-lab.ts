@@ -311,7 +311,8 @@ export class LifecycleLabElement extends LabShell {
     const { allowed, goal, forward, verdict } = this;
     const { room } = this.#meter;
     if (this.#view === 'replay') {
-      const parts = replayView(context, this.#replay, { forward, verdict, allowed, share: this.onShare, reset: this.#reset });
+      const offered = { hasBank: allowed?.includes('effect') ?? true, hasShortcuts: allowed?.length !== 0 };
+      const parts = replayView(context, this.#replay, { forward, verdict, ...offered, share: this.onShare, reset: this.#reset });
       return [parts, replayLayout(context, parts, room)];
     }
     if (allowed) {

@@ -1,7 +1,6 @@
 // The view that plays a given run, such as a counterexample: Play and Step in place of the moves, and no gate controls.
 import type { LabAction } from '../../../../ui/shell/control-bar.ts';
 import type { RunContext } from '../../context.ts';
-import type { LabControl } from '../../parts/controls/allowed.ts';
 import { controlOf, historyCommands, undoAndReset } from '../../parts/controls/commands.ts';
 import { messageCard } from '../../parts/message-card.ts';
 import type { Parts } from '../../parts/parts.ts';
@@ -14,15 +13,16 @@ export interface ReplayHost {
   forward: LabAction | undefined;
   /** Follows the result. */
   verdict: unknown;
-  /** An empty list leaves out the shortcuts, and one without `effect` the bank. */
-  allowed: readonly LabControl[] | undefined;
+  hasBank: boolean;
+  hasShortcuts: boolean;
   share: (() => void) | undefined;
   reset(): void;
 }
 
 export type ReplayParts = Parts & Pick<ReplayHost, 'verdict'>;
 
-export function replayView(context: RunContext, replay: Replay, { forward, verdict, allowed, share, reset }: ReplayHost): ReplayParts {
+export function replayView(context: RunContext, replay: Replay, host: ReplayHost): ReplayParts {
+  const { forward, verdict, hasBank, hasShortcuts, share, reset } = host;
   const { run, screen, text, words } = context;
   const { isPlaying } = replay;
   const commands = historyCommands(context, reset);
@@ -33,7 +33,7 @@ export function replayView(context: RunContext, replay: Replay, { forward, verdi
     run: () => (isPlaying ? replay.pause() : replay.play()),
   };
   return {
-    picture: { ...pictureOf(context), remarks: 'always', hasBank: allowed?.includes('effect') ?? true, onGate: undefined },
+    picture: { ...pictureOf(context), remarks: 'always', hasBank, onGate: undefined },
     gates: undefined,
     message: messageCard(screen, context, false),
     result: resultOf(run.last, screen, undefined, text, words),
@@ -46,7 +46,7 @@ export function replayView(context: RunContext, replay: Replay, { forward, verdi
       ...undoAndReset(commands),
       share: share && { run: share },
     },
-    keys: allowed?.length === 0 ? undefined : commands,
+    keys: hasShortcuts ? commands : undefined,
     reference: { screen, hasHistory: true },
   };
 }
