@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { hotPartition } from '../../../web/src/labs/flow/stops/hot-key/decisions.ts';
 import { poison } from '../../../web/src/labs/flow/stops/poison/decisions.ts';
 import { retryStorm } from '../../../web/src/labs/flow/stops/retry-storm/decisions.ts';
+import { queueOrLog } from '../../../web/src/labs/flow/stops/second-reader/decisions.ts';
 import { consumerLag } from '../../../web/src/labs/flow/stops/useful-age/decisions.ts';
 import type { Decision } from '../../../web/src/ui/decision/table.ts';
 import { csvColumns, secondsOf } from '../charts.ts';
@@ -82,6 +83,25 @@ test('retry storms: there is one peak, and the chart’s maximum is its CSV’s'
   const [, calls = []] = await csvColumns(page, words.stage.csv);
   await expect(page.locator('.chart header')).toContainText(`Chart max: ${Math.max(...calls).toLocaleString('en')}`);
 });
+
+test('queue or log: the chart’s maximum is its highest line’s, which here is the healthy one', async ({ page }) => {
+  await open(page, `./flow.html?lang=en#${queueOrLog.start}`);
+  await solve(page);
+  await openSimulator(page);
+  const [, queue = [], log = []] = await csvColumns(page, words.stage.csv);
+  expect(Math.max(...log)).toBeGreaterThan(Math.max(...queue));
+  await expect(page.locator('.chart .most')).toHaveText(`Chart max: ${Math.max(...log).toLocaleString('en')}`);
+});
+
+for (const [option, tone] of [
+  [undefined, /wrong/],
+  [hotPartition.right, /good/],
+] as const)
+  test(`hot partitions, ${option ?? 'unfixed'}: the simulator marks the system as failing only if it lacks the fix`, async ({ page }) => {
+    await solveAndShow(page, hotPartition, option);
+    await openSimulator(page);
+    await expect(page.locator('.world')).toHaveClass([tone, /good/]);
+  });
 
 test('timers: a strategy that skips the duplicate is not drawn sending it twice', async ({ page }) => {
   const { matrix, short, verdict } = timersTexts.en;

@@ -364,7 +364,8 @@ export class FlowStageElement extends LitElement {
   #chart(first: Frames, before: Frames | undefined, result: Announcement): TemplateResult {
     const { span, chartWidth: width, isExercise, isFullRun } = this;
     const [words, units, { at }] = [this.#words, this.#units, this.#playhead];
-    const peak = words.stage.peak(words.stage.bare(first.gauge, Math.max(first.most, before?.most ?? 0), units));
+    const drawn = before ? [first, before] : this.#hidesHealthy ? this.#curves.slice(0, -1) : this.#curves;
+    const peak = words.stage.peak(words.stage.bare(first.gauge, Math.max(0, ...drawn.map(({ most }) => most)), units));
     const height =
       first.capacity !== null && !this.hasAttribute('dense') ? 170 : first.capacity === null && (width < 640 || this.#broken) ? 92 : 120;
     const said = this.#playhead.isPlaying ? '' : `${units.time(Math.round(at / 100) * 100)}. ${result.words}`;
@@ -416,12 +417,18 @@ export class FlowStageElement extends LitElement {
     return this.#isFixDue ? { name: 'fix', label: this.lesson?.fix ?? '', run: () => this.#applyFix() } : this.on.onward;
   }
 
+  /** The last system has the fix. So can an earlier one, through its settings. */
+  #hasHealthyCurve({ values }: Frames): boolean {
+    const healthy = this.#frames.at(-1)?.values;
+    return values.every((value, frame) => value === healthy?.[frame]);
+  }
+
   /** A single system is judged by its own metric, if that has a healthy level. */
   #tone(frames: Frames): string {
     const { at } = this.#playhead;
     const isSingle = this.#frames.length === 1;
     const isCalm = frames.isCalm(at);
-    const isHealthy = isSingle || frames.capacity !== null ? isCalm : frames === this.#frames.at(-1) || (this.#isFixed && isCalm);
+    const isHealthy = isSingle || frames.capacity !== null ? isCalm : this.#hasHealthyCurve(frames) || (this.#isFixed && isCalm);
     if (isHealthy && !frames.isBroken(at)) return 'good';
     return isSingle && frames.view.calm === null ? '' : 'wrong';
   }
