@@ -103,6 +103,18 @@ for (const [option, tone] of [
     await expect(page.locator('.world')).toHaveClass([tone, /good/]);
   });
 
+test('hot partitions: two equal systems that have too few consumers are both marked as failing', async ({ page }) => {
+  await open(page, './flow.html?lang=en#1.flow....hot-key~1~b1~r2400~k200~w2~ss1~q8/v3~whole~simulator');
+  await expect(page.locator('.world .count')).toHaveText([/Backlog: \d+,\d{3}/, /Backlog: \d+,\d{3}/]);
+  await expect(page.locator('.world')).toHaveClass([/wrong/, /wrong/]);
+});
+
+test('hot partitions: with too few consumers, the system with the fix is not marked as healthy', async ({ page }) => {
+  await open(page, './flow.html?lang=en#1.flow....hot-key~1~b1~r2400~k200~ks2~w3~ss1~q8/v3~whole~simulator');
+  await expect(page.locator('.world .count')).toHaveText([/Backlog: \d+,\d{3}/, /Backlog: \d+,\d{3}/]);
+  await expect(page.locator('.world')).toHaveClass([/wrong/, /^card world\s*$/]);
+});
+
 test('timers: a strategy that skips the duplicate is not drawn sending it twice', async ({ page }) => {
   const { matrix, short, verdict } = timersTexts.en;
   await open(page, './timers.html?lang=en');

@@ -52,6 +52,10 @@ export class Frames {
     return this.#column(this.#reading === 'dlq' ? column.dead : column.value);
   }
 
+  hasSameValues({ values }: Frames): boolean {
+    return this.values.every((value, frame) => value === values[frame]);
+  }
+
   /** The API's rate limit, if the gauge counts calls. */
   get capacity(): number | null {
     return this.gauge === 'calls' ? this.view.calm : null;

@@ -299,7 +299,7 @@ export class FlowStageElement extends LitElement {
   #baseline(current: Frames): Frames | undefined {
     const original = this.#original;
     if (!original) return this.#broken;
-    return original.values.some((value, frame) => value !== current.values[frame]) ? original : undefined;
+    return original.hasSameValues(current) ? undefined : original;
   }
 
   #result(first: Frames, healthy: Frames): Announcement {
@@ -417,20 +417,18 @@ export class FlowStageElement extends LitElement {
     return this.#isFixDue ? { name: 'fix', label: this.lesson?.fix ?? '', run: () => this.#applyFix() } : this.on.onward;
   }
 
-  /** The last system has the fix. So can an earlier one, through its settings. */
-  #hasHealthyCurve({ values }: Frames): boolean {
-    const healthy = this.#frames.at(-1)?.values;
-    return values.every((value, frame) => value === healthy?.[frame]);
-  }
-
-  /** A single system is judged by its own metric, if that has a healthy level. */
+  /** Where there is no difference to compare, a system is judged by its own metric, if that has a healthy level. */
   #tone(frames: Frames): string {
     const { at } = this.#playhead;
-    const isSingle = this.#frames.length === 1;
+    const [first = frames, healthy = frames] = [this.#frames[0], this.#frames.at(-1)];
+    const isAlike = first.hasSameValues(healthy);
     const isCalm = frames.isCalm(at);
-    const isHealthy = isSingle || frames.capacity !== null ? isCalm : this.#hasHealthyCurve(frames) || (this.#isFixed && isCalm);
-    if (isHealthy && !frames.isBroken(at)) return 'good';
-    return isSingle && frames.view.calm === null ? '' : 'wrong';
+    if (isAlike && frames.view.calm === null) return '';
+    if (frames.isBroken(at)) return 'wrong';
+    if (isAlike || frames.capacity !== null) return isCalm ? 'good' : 'wrong';
+    if (frames !== healthy) return this.#isFixed && isCalm ? 'good' : 'wrong';
+    // Only with the scenario's own settings is the fix known to be enough.
+    return isCalm || this.view.is_shipped || frames.view.calm === null ? 'good' : '';
   }
 
   #card(panel: Panel, isFollowed: boolean): TemplateResult {
