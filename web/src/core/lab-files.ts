@@ -2,6 +2,7 @@
 //
 // They are classic scripts, the only code that a sandboxed frame can load from a host without CORS headers.
 
+import { queueDownload } from './download-queue.ts';
 import { type Form, form, type LabFile } from './form.ts';
 import type { LabId } from './manifest.ts';
 import { trusted } from './trusted.ts';
@@ -11,8 +12,6 @@ export class MissingLabFile extends Error {
   /** The file arrived, so another attempt with this page's script would fail in the same way. */
   isOfAnotherBuild = false;
 }
-
-const pending = new Map<string, Promise<unknown>>();
 
 /** Resolves when the page's own module scripts have run: a second form among them may contain the lab. */
 function afterPageScripts(): Promise<unknown> {
@@ -48,14 +47,12 @@ function runScript(file: LabFile, form: Form): Promise<unknown> {
   return done.finally(() => script.remove());
 }
 
-async function loadFile(file: LabFile, form: Form): Promise<void> {
+async function loadFile(file: LabFile, form: Form, element: Element): Promise<void> {
   const isLoaded = () => file.chunks.every(form.hasChunk);
   if (!isLoaded()) await afterPageScripts();
   if (isLoaded()) return;
-  const loading = pending.get(file.path) ?? file.load?.() ?? runScript(file, form);
-  pending.set(file.path, loading);
+  const loading = queueDownload(file.path, element, () => file.load?.() ?? runScript(file, form));
   const [{ status }] = await Promise.allSettled([loading]);
-  pending.delete(file.path);
   if (isLoaded()) return;
   const missing = new MissingLabFile(file.load ? `dlq-lab/${file.path}` : new URL(file.path, form.url).href);
   missing.isOfAnotherBuild = status === 'fulfilled' || hasArrived(addressOf(file, form));
@@ -68,8 +65,8 @@ export async function reloadWithCurrentScript(): Promise<void> {
   location.reload();
 }
 
-/** Makes a lab's module importable; throws {@link MissingLabFile}. */
-export async function loadLabFiles(lab: LabId): Promise<void> {
+/** Makes a lab's module importable, for the element that will show it; throws {@link MissingLabFile}. */
+export async function loadLabFiles(lab: LabId, element: Element): Promise<void> {
   if (form?.needsFullBuild && !form.labs.includes(lab)) throw new MissingLabFile(`labs/${lab}.js`);
-  await Promise.all(form?.files[lab]?.map((file) => form && loadFile(file, form)) ?? []);
+  await Promise.all(form?.files[lab]?.map((file) => form && loadFile(file, form, element)) ?? []);
 }

@@ -58,7 +58,7 @@ export class DlqLab extends LitElement {
   @property() lab: string = defaultLab();
   /** `th` or `en`; else the page's language, else the browser's. */
   @property() override lang = '';
-  @property({ reflect: true }) theme: Theme = 'auto';
+  @property({ reflect: true, useDefault: true }) theme: Theme = 'auto';
   /** Without the line of title, language and theme: one lab of several on a page. */
   @property({ type: Boolean }) bare = false;
   /** Only what the lab turns about, for a lab in the middle of a text. */
@@ -217,7 +217,7 @@ export class DlqLab extends LitElement {
       return;
     }
     try {
-      await loadLabFiles(name);
+      await loadLabFiles(name, this);
       await elements[name]?.();
     } catch (error) {
       if (load === this.#loads) this.#tell('failed', { error, link: '' });
@@ -307,7 +307,8 @@ export class DlqLab extends LitElement {
   protected override render(): TemplateResult {
     const { language } = this;
     const text = texts[language];
-    return html`<div lang=${language} aria-busy=${Boolean(this.beforeReady) && !this.isComplete}>
+    // A browser's translator replaces text nodes, which Lit then updates in vain.
+    return html`<div lang=${language} translate="no" aria-busy=${Boolean(this.beforeReady) && !this.isComplete}>
       ${this.#choices ? html`<header><h1>DLQ Lab</h1>${this.#choices}</header>` : nothing}
       ${this.trouble ? troubleNotice(this.trouble, language) : nothing}
       ${this.#body(text)}

@@ -36,7 +36,7 @@ export class FullHandler {
 
   readonly #load = async (): Promise<void> => {
     try {
-      await loadLabFiles(LAB);
+      await loadLabFiles(LAB, this.#host);
       await loadHandlerListing();
       this.#status = 'loaded';
     } catch {

@@ -15,8 +15,8 @@ import { texts } from './words.en.ts';
 /** The patterns ship with their exercises, which the single files do not contain. */
 const LAB = 'pattern-exercises';
 
-async function loadPatterns(): Promise<PatternsTexts> {
-  await loadLabFiles(LAB);
+async function loadPatterns(host: Element): Promise<PatternsTexts> {
+  await loadLabFiles(LAB, host);
   return loadPatternsElement();
 }
 
@@ -41,7 +41,7 @@ export class Patterns implements LabView {
 
   /** The site loads the patterns before the lab is ready. An embedded lab loads their file only when one is opened. */
   async preload(): Promise<void> {
-    if (!form) this.#texts = await loadPatterns();
+    if (!form) this.#texts = await loadPatterns(this.#host);
   }
 
   /** Shows the pattern of a link or a menu entry. Returns whether it was one. */
@@ -78,7 +78,7 @@ export class Patterns implements LabView {
       this.open(link);
     };
     try {
-      this.#texts = await loadPatterns();
+      this.#texts = await loadPatterns(this.#host);
       this.#host.requestUpdate();
     } catch (error) {
       tell.failed(this.#host, error, retry);
