@@ -1,5 +1,5 @@
 // The element in somebody else's page: it has its own size, takes that page's colours, and leads its address if it may.
-import { type CSSResult, LitElement, type ReactiveController } from 'lit';
+import { LitElement, type ReactiveController } from 'lit';
 import type { DlqLab } from './dlq-lab.ts';
 import { site } from 'virtual:forms';
 import { pageFile } from '../../core/manifest.ts';
@@ -24,6 +24,7 @@ class Guest implements ReactiveController {
   readonly #lab: DlqLab;
   readonly #resizes = new ResizeObserver(([entry]) => this.#reportHeight(entry?.borderBoxSize[0]?.blockSize ?? 0));
   readonly #reservedHeight: ReservedHeight;
+  readonly #sizeSheet = new CSSStyleSheet();
   #connection = new AbortController();
   #isFitting = false;
   #height = 0;
@@ -38,16 +39,17 @@ class Guest implements ReactiveController {
   }
 
   hostConnected(): void {
-    this.#takeSize();
     this.#resizes.observe(this.#lab);
     const root = this.#lab.renderRoot as ShadowRoot;
-    this.#useStyles(guestStyles, true);
+    this.#useStyles(guestStyles.styleSheet, true);
+    this.#takeSize();
+    this.#lab.isOnSlide = isOnSlide(this.#lab);
+    this.#useMargin();
     this.#connection = new AbortController();
     containKeys(root, this.#connection.signal);
-    // A router scrolls to a heading right after it has inserted the page, before the first update.
+    // A router scrolls right after it has inserted the page, before the first update.
     this.#reservedHeight.hold(root);
     keepLinkedHeadingInView(this.#lab, this.#connection.signal);
-    this.#lab.isOnSlide = isOnSlide(this.#lab);
     this.#isFitting = false;
     if (!this.#lab.addressed) return;
     leading.add(this.#lab);
@@ -58,7 +60,7 @@ class Guest implements ReactiveController {
   /** Some frameworks add the element's content after they have connected it. */
   hostUpdate(): void {
     if (!this.#lab.hasUpdated) this.#reservedHeight.hold(this.#lab.renderRoot as ShadowRoot);
-    this.#useStyles(marginStyles, !this.#lab.isOnSlide && !this.#lab.isPackaged);
+    this.#useMargin();
   }
 
   /** The element updates after every connection, and has content only then. */
@@ -78,7 +80,11 @@ class Guest implements ReactiveController {
     removeEventListener('hashchange', this.#open);
   }
 
-  #useStyles({ styleSheet }: CSSResult, isUsed: boolean): void {
+  #useMargin(): void {
+    this.#useStyles(marginStyles.styleSheet, !this.#lab.isOnSlide && !this.#lab.isPackaged);
+  }
+
+  #useStyles(styleSheet: CSSStyleSheet | undefined, isUsed: boolean): void {
     const sheets = (this.#lab.renderRoot as ShadowRoot).adoptedStyleSheets;
     if (!styleSheet || sheets.includes(styleSheet) === isUsed) return;
     if (isUsed) sheets.push(styleSheet);
@@ -86,21 +92,18 @@ class Guest implements ReactiveController {
   }
 
   #reportHeight(exact: number): void {
+    this.#reservedHeight.remember(exact);
     const height = Math.ceil(exact);
     if (height === this.#height) return;
     this.#height = height;
     this.#lab.dispatchEvent(new CustomEvent('dlq-lab-height', { detail: { height }, bubbles: true, composed: true }));
   }
 
-  /** The size that a person has chosen in the browser, where the page says none: that of its root may be a trick of its own layout. */
+  /** Unless the page sets `--size`, the lab has the size that the reader chose in the browser. The page's root size may be a trick of its layout. */
   #takeSize(): void {
-    const { style } = this.#lab;
-    const computed = getComputedStyle(this.#lab);
-    if (computed.getPropertyValue('--size')) return;
-    const before = style.fontSize;
-    style.fontSize = 'medium';
-    style.setProperty('--size', computed.fontSize);
-    style.fontSize = before;
+    const readerSize = getComputedStyle(this.#lab, '::after').fontSize;
+    this.#sizeSheet.replaceSync(`:host { --dlq-rem: var(--size, ${readerSize || '1rem'}) }`);
+    this.#useStyles(this.#sizeSheet, true);
   }
 
   readonly #open = (): void => {

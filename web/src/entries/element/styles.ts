@@ -18,6 +18,8 @@ export const guestStyles = css`
     :host {
       background: none;
       box-shadow: none;
+      /* A snippet's link is the paragraph before the element. */
+      break-before: avoid;
     }
   }
   :host([hidden]) {
@@ -53,6 +55,8 @@ export const guestStyles = css`
     display: grid;
     grid-template-columns: minmax(0, 100vw);
     clear: both;
+    /* The reader's text size is measured here. */
+    font: medium system-ui !important;
   }
   /* Fitted to a slide. As a scroll container, it also keeps the sticky bars from following the window. */
   :host > div.fitted {
