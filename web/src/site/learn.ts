@@ -49,7 +49,7 @@ export class LearnPage {
     if (!card) return undefined;
     const dock = this.#review?.dock(site);
     setPanel(dock, { isAsking: Boolean(dock?.controls?.due) });
-    const content = html`<div class="picture"><div class="overview">${card}</div></div><dlq-panel></dlq-panel>`;
+    const content = html`<div class="picture" translate="no"><div class="overview">${card}</div></div><dlq-panel></dlq-panel>`;
     return { layout: 'stop', content, position: positionOf(site, stopAt(site, fragment)) };
   }
 

@@ -100,6 +100,11 @@ export class Panel extends LitElement {
 
   readonly #scroll = new ColumnScroll();
 
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.translate = false;
+  }
+
   /** Focuses the first visible match, or else the usual next button. Without any, the panel keeps the focus until one appears. */
   focusOn(selector?: string): void {
     const find = (query: string) => [...this.renderRoot.querySelectorAll<HTMLElement>(query)].find((it) => it.checkVisibility());

@@ -96,6 +96,7 @@ export function startNavigation(addresses: Addresses, renderContent?: RenderCont
   };
 
   top.replaceChildren();
+  top.translate = false;
   startSheets(top);
   addEventListener('click', scrollToOpenedFold);
   // Back and Forward reach entries from before the language or the theme was changed.

@@ -40,11 +40,11 @@ function gradebook(site: SiteContext, { offersEarlierDrills }: TeachState): Temp
   const assignments = assignmentsOf(site);
   const earlier = { name: 'incident', title: overviewTexts[site.language].drills.earlier.name, isOffered: offersEarlierDrills };
   const course: Course = { sets, earlier, codingTasks, assignments, titled: codeTitles(site) };
-  return html`<section class="site-card" id="codes"><dlq-gradebook .course=${course} .language=${site.language}></dlq-gradebook></section>`;
+  return html`<section class="site-card" id="codes"><dlq-gradebook translate="no" .course=${course} .language=${site.language}></dlq-gradebook></section>`;
 }
 
 const grading = (site: SiteContext): TemplateResult =>
-  html`<section class="site-card" id="code"><dlq-code-grading .language=${site.language} .codeLab=${site.href('code')} .tasks=${exercisesOf(site, 'code')}></dlq-code-grading></section>`;
+  html`<section class="site-card" id="code"><dlq-code-grading translate="no" .language=${site.language} .codeLab=${site.href('code')} .tasks=${exercisesOf(site, 'code')}></dlq-code-grading></section>`;
 
 function drillLink(
   { language, href }: SiteContext,
@@ -113,5 +113,5 @@ export function teachCards(site: SiteContext, state: TeachState, actions: TeachA
       <a class="button primary" href=${site.href('class')}>${words.poll}</a>
     </section>
     ${drillLink(site, state, actions)} ${publishing} ${materialCard(site)}
-    <section class="site-card" id="exercise"><dlq-authoring .site=${site}></dlq-authoring></section>`;
+    <section class="site-card" id="exercise"><dlq-authoring translate="no" .site=${site}></dlq-authoring></section>`;
 }
