@@ -3,13 +3,12 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from '@playwright/test';
-import { target } from '../../web/build/target.ts';
-import { type Elsewhere, expect, page as hostPage, leadToSuccess } from './elsewhere.ts';
+import { dist, type Elsewhere, expect, page as hostPage, leadToSuccess } from './elsewhere.ts';
 
 const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as { version: string };
 
-/** What `npm pack` made of the built package; `cargo xtask ci` runs it before the page tests. */
-export const archive = `${target}/pack/dlq-lab-${version}.tgz`;
+/** The built package, as the manual installs it. */
+export const archive = `${dist}/dlq-lab-${version}.tgz`;
 
 /** The contents of every file in a folder, by relative path. */
 export const files = (folder: string): Record<string, string> =>

@@ -44,15 +44,20 @@ type Contents = Omit<Form, 'url' | 'hasChunk'>;
 export const moduleFile = (chunks: Chunks, contained: string[], form: Contents, importsFiles = false): string =>
   `${withoutPage}\n${chunks.register(contained)}${chunks.start(entries.module, form, importsFiles)}export const DlqLab = main.DlqLab;\n`;
 
-export function loaderFile(web: string): string {
+/** What the loader and the React component say if the element's script does not load, as JSON. */
+export function failureTexts(): string {
   const texts = Object.fromEntries(
     languages.map((language) => {
       const { scriptFailed, openedFromDisk } = pageWords[language].site;
       return [language, { failed: scriptFailed, onDisk: openedFromDisk }];
     }),
   );
+  return JSON.stringify(texts);
+}
+
+export function loaderFile(web: string): string {
   // The block keeps the name out of the host's global scope.
-  return `{\nconst FAILURE_TEXTS = ${JSON.stringify(texts)};\n${plainScript(`${web}/src/entries/element/loader.ts`)}}\n`;
+  return `{\nconst FAILURE_TEXTS = ${failureTexts()};\n${plainScript(`${web}/src/entries/element/loader.ts`)}}\n`;
 }
 
 export const frameFile = (web: string, chunks: Chunks, contained: string[], form: Omit<Contents, 'file'>): string =>

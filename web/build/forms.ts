@@ -12,7 +12,7 @@ import type { Alias, Plugin, UserConfig } from 'vite';
 import { archiveReader } from './archive.ts';
 import { Chunks } from './chunks.ts';
 import { bindings, core, wasmName } from './core.ts';
-import { entries, formFiles } from './form-files.ts';
+import { entries, failureTexts, formFiles } from './form-files.ts';
 import { inForms } from './manifests.ts';
 import { labOutline } from './outline.ts';
 import { writePackage } from './package.ts';
@@ -33,9 +33,9 @@ const oneModule: Alias[] = inOne.flatMap((module) => [
   { find: new RegExp(`^core:${module}$`), replacement: 'core:forms' },
 ]);
 
-/** `rem` is the size of somebody else's page; there a lab has a size of its own. A query of the width cannot read it. */
+/** `rem` is the size of somebody else's page; there `guest.ts` gives a lab its own. A query of the width cannot read it. */
 const ownSize = (sheet: string): string =>
-  sheet.replace(/(@(?:media|container)[^{]*)|(?<![\w.-])(-?[\d.]+)rem\b/g, (_, query?: string, size?: string) => query ?? `calc(${size}*var(--size,1rem))`);
+  sheet.replace(/(@(?:media|container)[^{]*)|(?<![\w.-])(-?[\d.]+)rem\b/g, (_, query?: string, size?: string) => query ?? `calc(${size}*var(--dlq-rem,1rem))`);
 
 const ownSizes: Plugin = {
   name: 'own-sizes',
@@ -90,7 +90,7 @@ export function forms(root: string, { plugins = [], resolve, ...common }: UserCo
   };
 }
 
-/** The build of the core without a page, which completes the package. Each machine is a file that is loaded when it is first used. */
+/** The build of the core without a page, and of the React component, which completes the package. Each machine is a file that is loaded when it is first used. */
 export function engine(root: string, { plugins = [], ...common }: UserConfig, target: string[]): UserConfig {
   const folder = `${built}/package`;
   const closeBundle = () => {
@@ -102,14 +102,24 @@ export function engine(root: string, { plugins = [], ...common }: UserConfig, ta
     ...common,
     publicDir: false,
     plugins: [core(root, true), ...plugins, { name: 'package', closeBundle }],
+    define: { ...common.define, FAILURE_TEXTS: failureTexts() },
     build: {
       outDir: folder,
       emptyOutDir: false,
       target,
       reportCompressedSize: false,
+      // Otherwise each dynamic import gets Vite's preload helper, whose name clashes in a user's own Vite build.
+      lib: {
+        formats: ['es'],
+        entry: {
+          engine: `${root}/web/src/entries/engine/headless.ts`,
+          terminal: `${root}/web/src/entries/engine/terminal.ts`,
+          'react-client': `${root}/web/package/react-client.ts`,
+        },
+      },
       rollupOptions: {
-        input: { engine: `${root}/web/src/entries/engine/headless.ts`, terminal: `${root}/web/src/entries/engine/terminal.ts` },
-        external: /^node:/,
+        external: [/^node:/, 'react', './dlq-lab.js'],
+        makeAbsoluteExternalsRelative: false,
         output: { entryFileNames: '[name].js', chunkFileNames: 'engine/[name].js' },
         preserveEntrySignatures: 'strict',
       },

@@ -33,6 +33,7 @@ export function writeDeclarations(root: string, folder: string): void {
     const template = readTemplate(root, file);
     writeFileSync(`${folder}/${file}`, template.replaceAll("'{{labs}}'", labs.join(' | ')));
   }
+  writeFileSync(`${folder}/react-client.d.ts`, ts.transpileDeclaration(readTemplate(root, 'react-client.ts'), {}).outputText);
   writeTypes(root, folder);
 }
 

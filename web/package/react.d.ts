@@ -1,4 +1,5 @@
 // Tells JSX of the element: `import 'dlq-lab/react'`. React 19 sets its properties, and listens by `ondlq-lab-step` and the like.
+// It hydrates neither, so after server rendering use the component of `dlq-lab/react-client`.
 import type { DetailedHTMLProps, HTMLAttributes } from 'react';
 import type { LabAttributes, DlqLab, LabEvents } from './dlq-lab.js';
 

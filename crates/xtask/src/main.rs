@@ -49,7 +49,7 @@ usage: cargo xtask COMMAND
   build                 the static site and the course file, and then the npm package, into dist/
   build --embed         only dlq-lab.js, its loader and embed.html, with five labs, into dist-embed/
   build MODULE          one module of the core alone, for who works on its lab
-  package               the npm package alone, into dist/package/
+  package               the npm package alone, into dist/package/, and its archive
   dist                  the files of a release with their checksums, into dist/release/
   dist --cli            only this platform's CLI
   conformance FILE...   compare files of vectors with the core

@@ -61,6 +61,19 @@ async function solve(place: Place, name = 'email-redrive', version = 1): Promise
   return codeField(place).inputValue();
 }
 
+test('the documented element with an exercise’s link has nothing that Markdown would interpret, and reports a pass', async ({
+  page,
+  elsewhere,
+}) => {
+  const element = example('link').replace('LINK', (await writeExerciseLink(example('file'))) ?? '');
+  expect(element).toMatch(/ start="1\.exercise\.[\w-]+"/);
+  await page.goto(
+    await elsewhere.serve({ '/dlq-lab.js': built('dlq-lab.js'), '/': written(RECORD_EVENTS + element.replace('https://lab.example', '')) }),
+  );
+  const code = await solve(page);
+  expect(await lastEvent(page, 'level-passed')).toMatchObject({ code });
+});
+
 test('the documented exercise runs in an element, keeps its own progress, and can be replaced and cleared', async ({ page, elsewhere }) => {
   const file = JSON.parse(example('file'));
   const story = file.text.en;

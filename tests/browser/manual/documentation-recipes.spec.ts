@@ -1,4 +1,4 @@
-// The mdBook recipe and the preview command of EMBEDDING.md, on a folder that is laid out as mdBook builds it.
+// The manual's mdBook recipe and preview command, on a folder that is laid out as mdBook builds it.
 import { spawn } from 'node:child_process';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -18,7 +18,7 @@ const GUIDE = 'EMBEDDING.md';
 function writeBook(folder: string): void {
   mkdirSync(`${folder}/part`, { recursive: true });
   for (const file of FILES) cpSync(`${siteFolder}/${file}`, `${folder}/lab/${file}`, { recursive: true });
-  const head = sampleIn(GUIDE, 'mdbook').replace('{{ path_to_root }}', '../');
+  const head = sampleIn('docs/reference/site-generators.md', 'mdbook').replace('{{ path_to_root }}', '../');
   const embed = { lab: 'code', level: 'ack-order', title: 'Lab', language: 'en', isCompact: true, python: true } as const;
   const snippet = embedSnippet('documentation', embed, '/course/lab/');
   writeFileSync(`${folder}/part/chapter.html`, hostPage(`<meta charset="utf-8">${head}${snippet}`).body);

@@ -4,14 +4,13 @@ import { expect, test } from '@playwright/test';
 import { FRAME_SCRIPT_HASH } from '../../../web/src/labs/code/sandbox/policy.ts';
 
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
-const reference = read('docs/reference/embedding.md');
 
 test('the embedding reference has the hash of the code sandbox', () => {
-  expect(reference).toContain(FRAME_SCRIPT_HASH);
+  expect(read('docs/reference/embedding.md')).toContain(FRAME_SCRIPT_HASH);
 });
 
-test('the embedding reference quotes the example course exactly', () => {
-  const quotes = [...reference.matchAll(/```\w+ (docs\/\S+)\n(.*?)```/gs)];
+test('the VitePress recipe quotes the example course exactly', () => {
+  const quotes = [...read('docs/reference/site-generators.md').matchAll(/```\w+ (docs\/\S+)\n(.*?)```/gs)];
   expect(quotes).not.toHaveLength(0);
   for (const [, file, code] of quotes) expect(read(`web/example-course/${file}`)).toContain(code);
 });

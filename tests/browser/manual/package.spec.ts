@@ -37,7 +37,7 @@ test('what is packed is what belongs', { tag: '@gate' }, () => {
   expect(Object.keys({ ...built, ...packed }).filter((path) => packed[path] !== built[path])).toEqual([]);
   const docs = Object.keys(contents(fileURLToPath(new URL('../../../docs', import.meta.url)))).map((name) => `docs/${name}`);
   expect(paths.filter((path) => !/^(engine\/|labs\/.*\.js$)/.test(path)).sort()).toEqual(
-    [...docs, 'CHANGELOG.md', 'EMBEDDING.md', 'LICENSE-APACHE', 'LICENSE-MIT', 'LICENSE-WHATWG', 'README.md', 'custom-elements.json', 'dlq-lab.d.ts', 'dlq-lab.js', 'engine.js', 'package.json', 'react.d.ts', 'terminal.js', 'vue.d.ts'].sort(),
+    [...docs, 'CHANGELOG.md', 'EMBEDDING.md', 'LICENSE-APACHE', 'LICENSE-MIT', 'LICENSE-WHATWG', 'README.md', 'custom-elements.json', 'dlq-lab.d.ts', 'dlq-lab.js', 'engine.js', 'package.json', 'react.d.ts', 'react-client.d.ts', 'react-client.js', 'terminal.js', 'vue.d.ts'].sort(),
   );
   // Each machine is a file of its own, and each has types that a program can come to.
   const parts = paths.filter((path) => path.startsWith('engine/'));
@@ -233,6 +233,13 @@ test('in Node a code of an author’s exercise counts only with that exercise', 
     await verifyCodes(codes, { exercises: [{ ...exercise, goal: exercise.goal.slice(0, 1) }] }).catch(({ code, field }) => console.log(code, field));`,
   );
   expect(printed('custom.js')).toEqual(['right right', 'unknown_level right', 'bad_argument text.en.goals']);
+});
+
+test('Vite can bundle the engine for a browser', async () => {
+  writeFileSync(`${project}/bundled.js`, `import { Lifecycle } from 'dlq-lab/engine'; console.log((await Lifecycle.load()).act('receive_cycle').outcome);`);
+  const rollupOptions = { input: `${project}/bundled.js`, output: { entryFileNames: '[name].js' } };
+  await build({ root: project, configFile: false, logLevel: 'error', build: { outDir: 'bundle', modulePreload: false, rollupOptions } });
+  expect(printed('bundle/bundled.js')).toEqual(['QUARANTINED']);
 });
 
 test('a server that renders pages can import the element', () => {

@@ -26,7 +26,7 @@ pub(crate) fn all() -> Outcome {
             copy(&entry.path(), &release)?;
         }
     }
-    build::npm_archive(&release)?;
+    copy(&root().join(build::ARCHIVE), &release)?;
     finish_with_cli(&release)
 }
 

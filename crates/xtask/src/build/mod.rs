@@ -12,12 +12,11 @@ use crate::ci::changes;
 use crate::failure::{Failure, Outcome};
 use crate::files::remove_folder;
 use crate::install::python;
-use crate::process::{npm, npm_tool, output, program, run, run_quietly};
+use crate::process::{npm, npm_tool, output, program, run_quietly};
 use crate::progress::{reporting_steps, step};
 use crate::testing::suites;
 use crate::{concurrently, root, say, target};
 use stamp::Stamp;
-use std::path::Path;
 use std::process::Command;
 
 /// The name of the site's build stamp.
@@ -43,13 +42,20 @@ const SITE_SUMMARY: &str =
 You can copy dist/site/ to a static host now, as EMBEDDING.md describes, or try it with `cargo xtask preview`.
 The npm package is built next. If you do not need it, press Ctrl+C.";
 
-const PACKAGE_SUMMARY: &str = "wrote dist/package/. Next: `npm pack ./dist/package` makes its archive.";
+/// The npm package's archive, as `npm pack` names it.
+const ARCHIVE: &str = concat!("dist/dlq-lab-", env!("CARGO_PKG_VERSION"), ".tgz");
 
 const EMBED_SUMMARY: &str = "  dist-embed/dlq-lab.js          the <dlq-lab> element, with the labs lifecycle, levels, check, delivery and crash-levels
   dist-embed/embed.html          the same labs, for an iframe
   dist-embed/dlq-lab-loader.js   loads the element in a documentation site
   dist-embed/index.html          an example page
 Next: copy the first two files next to your own page, and serve it over HTTP. To try the example, run";
+
+fn say_package_is_ready() {
+    say(&format!(
+        "wrote dist/package/ and its archive, {ARCHIVE}. Next: `npm install` the archive in your project."
+    ));
+}
 
 /// Runs a Vite build as one step. Its lists of chunks and its advice are of use only if it fails.
 fn bundle(what: &str, vite: &mut Command) -> Outcome {
@@ -68,7 +74,7 @@ pub(crate) fn full() -> Outcome {
         concurrently(&modules::for_cli, &measure_site)?;
         bundle_package()
     })?;
-    say(PACKAGE_SUMMARY);
+    say_package_is_ready();
     Ok(())
 }
 
@@ -89,14 +95,14 @@ pub(crate) fn site() -> Outcome {
     reporting_steps(|| modules::for_site().and_then(|()| bundle_site()))
 }
 
-/// Builds only the npm package, into `dist/package/`.
+/// Builds only the npm package, into `dist/package/` and its archive.
 pub(crate) fn package() -> Outcome {
     reporting_steps(|| modules::all().and_then(|()| bundle_package()))?;
-    say(PACKAGE_SUMMARY);
+    say_package_is_ready();
     Ok(())
 }
 
-/// Builds what the browser tests need: the site, the npm archive in `target/pack/`, and the native CLI.
+/// Builds what the browser tests need: the site, the npm archive, and the native CLI.
 pub(crate) fn for_page_tests() -> Outcome {
     suites::compile()?;
     modules::all()?;
@@ -106,15 +112,7 @@ pub(crate) fn for_page_tests() -> Outcome {
 /// Builds the site and the npm archive from wasm modules that are already built.
 pub(crate) fn site_and_archive() -> Outcome {
     bundle_site()?;
-    concurrently(&bundle_package, &measure_site)?;
-    npm_archive(&target().join("pack"))
-}
-
-/// Packs the built package into a folder.
-pub(crate) fn npm_archive(folder: &Path) -> Outcome {
-    std::fs::create_dir_all(folder).map_err(|error| Failure::io(folder, &error))?;
-    let mut pack = npm(&["pack", "./dist/package", "--loglevel=warn", "--pack-destination"]);
-    run(pack.arg(folder), "Fix the error above, then run the command again.")
+    concurrently(&bundle_package, &measure_site)
 }
 
 /// The cache key of a Vite build.
@@ -178,16 +176,18 @@ fn measure_site() -> Outcome {
     bundle("the table of sizes", &mut npm_tool("vite", &["build", "--mode", "sizes"]))
 }
 
-/// Bundles the npm package from wasm modules that are already built.
+/// Bundles and packs the npm package from wasm modules that are already built.
 fn bundle_package() -> Outcome {
     bundle_forms()?;
     let commit = commit();
     let stamp = stamp_of_sources(PACKAGE)?.with_options(&[&commit]);
-    if stamp.is_fresh(&root().join("dist/package/package.json")) {
+    if stamp.is_fresh(&root().join(ARCHIVE)) {
         return Ok(());
     }
     Stamp::forget(PACKAGE);
     bundle("the npm package", npm_tool("vite", &["build", "--mode", "engine"]).env("VITE_COMMIT", commit))?;
+    let mut pack = npm(&["pack", "./dist/package", "--pack-destination=dist"]);
+    run_quietly(&mut pack, "Fix the error above, then run the command again.")?;
     stamp.remember();
     Ok(())
 }
