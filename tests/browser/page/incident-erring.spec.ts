@@ -21,7 +21,7 @@ async function built<Module>(path: string): Promise<Module> {
   const file = fileURLToPath(new URL(`../../../web/src/labs/incident/${path}`, import.meta.url));
   return (await runnerImport<Module>(file, { plugins: [translations] })).module;
 }
-type TaskLine = typeof import('../../../web/src/labs/incident/task-line.ts');
+type TaskLine = typeof import('../../../web/src/labs/incident/console/task-line.ts');
 type Causes = typeof import('../../../web/src/labs/incident/debrief/causes.ts');
 
 const idsIn = ({ dots }: Screen, ...places: string[]) => dots.flatMap(({ ids, place }) => (places.includes(place) ? ids : []));

@@ -1,12 +1,12 @@
 // What the drills offer after a warning, and what their debriefs admit.
 import { test as base, type Page } from '@playwright/test';
 import { type Action, drills, type Screen } from '../../../web/src/core/types/incident.ts';
+import { cautiousRate, redriveOffer } from '../../../web/src/labs/incident/console/redrive-offer.ts';
 import { extraLookups } from '../../../web/src/labs/incident/debrief/lookups.ts';
 import { describeRemarks } from '../../../web/src/labs/incident/debrief/remarks.ts';
 import { headline } from '../../../web/src/labs/incident/debrief/verdict.ts';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { words as thaiEvidenceSource } from '../../../web/src/labs/incident/evidence/words.th.ts';
-import { cautiousRate, redriveOffer } from '../../../web/src/labs/incident/redrive-offer.ts';
 import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { openRun, referenceLink } from '../drill-reference.ts';
 import { expect, Lab, testOf } from '../lab.ts';

@@ -2,7 +2,7 @@
 import type { Action, FindingKind, GroupKey, Query, Screen } from '../../core/types/incident.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { Language } from '../../ui/text/language.ts';
-import type { Autoplay } from './autoplay.ts';
+import type { Autoplay } from './console/autoplay.ts';
 import type { IncidentWords } from './words.en.ts';
 
 /** A narrow screen shows one pane at a time. */

@@ -8,8 +8,8 @@ import { resolveAddress, variantName } from './address.ts';
 import { Attempts } from './attempts.ts';
 import { type DrillRun, IncidentEngine } from './client.ts';
 import { groupAtAlert, remainingGroups } from './complaint.ts';
+import { complaints } from './console/redrive-offer.ts';
 import type { DrillContext, Redrive } from './context.ts';
-import { complaints } from './redrive-offer.ts';
 
 const INITIAL_QUERY: Query = {
   split: { provider: true, database: true, segment: false, repeat: false },

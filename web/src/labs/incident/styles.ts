@@ -6,15 +6,15 @@ import { foldStyles } from '../../ui/fold.ts';
 import { segmentStyles } from '../../ui/shell/segments.ts';
 import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { cardStyles } from './card/styles.ts';
+import { decisionDialogStyles } from './console/dialog-parts.ts';
+import { drillDockStyles } from './console/dock.ts';
+import { gateStyles } from './console/gates.ts';
+import { sheetStyles } from './console/sheets.ts';
+import { statusStyles } from './console/status.ts';
 import { summaryStyles } from './debrief/summary.ts';
-import { decisionDialogStyles } from './dialog-parts.ts';
-import { drillDockStyles } from './dock.ts';
 import { recordStyles } from './evidence/styles.ts';
-import { gateStyles } from './gates.ts';
 import { quizStyles } from './quiz/styles.ts';
 import { sceneStyles } from './scene/styles.ts';
-import { sheetStyles } from './sheets.ts';
-import { statusStyles } from './status.ts';
 import { timeBarStyles } from './time-bar.ts';
 
 const layout = css`

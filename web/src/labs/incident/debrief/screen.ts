@@ -1,9 +1,9 @@
 // The console's screen for a closed incident.
 import { html, nothing, type TemplateResult } from 'lit';
 import { dock } from '../../../ui/shell/dock.ts';
+import { links } from '../console/links.ts';
 import type { DrillContext } from '../context.ts';
 import type { Ending } from '../ending.ts';
-import { links } from '../links.ts';
 import { fateTable, otherCauses, summaryDockStyles, verdictLine, verdictScene } from './summary.ts';
 
 export function debriefScreen(context: DrillContext, ending: Ending, fullDebrief: unknown): TemplateResult {

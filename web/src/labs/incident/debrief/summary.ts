@@ -5,9 +5,9 @@ import type { Debrief, Destination, FateResult, MessageRow } from '../../../core
 import type { Announcement } from '../../../ui/answer.ts';
 import { withCast } from '../../../ui/picture/cast.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
+import { linkStyles } from '../console/links.ts';
 import type { DrillContext } from '../context.ts';
 import { typeName } from '../group-text.ts';
-import { linkStyles } from '../links.ts';
 import { scene } from '../scene/scene.ts';
 import { describeCause, describeWithTotal, overlookedEvidence } from './causes.ts';
 import type { Way } from './lessons.ts';

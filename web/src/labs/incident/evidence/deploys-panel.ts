@@ -1,8 +1,8 @@
 // The deploy list, with the controls to roll back, undo a rollback or deploy a fix.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Deploy } from '../../../core/types/incident.ts';
+import { needsUndo } from '../console/rollbacks.ts';
 import type { DrillContext } from '../context.ts';
-import { needsUndo } from '../rollbacks.ts';
 import { actionButton } from './parts.ts';
 import { evidenceTexts } from './words.en.ts';
 

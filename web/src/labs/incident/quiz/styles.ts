@@ -1,7 +1,7 @@
 // The styles of a quiz: its picture, and its answers in the dock.
 import { css } from 'lit';
 import { postStyles } from '../channel/channel.ts';
-import { goalStyles } from '../goals.ts';
+import { goalStyles } from '../console/goals.ts';
 
 export const quizDockStyles = css`
   ${goalStyles}

@@ -4,9 +4,9 @@ import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Group } from '../../../core/types/incident.ts';
 import { envelope, scatter } from '../../../ui/picture/envelope.ts';
+import { groupCheckbox, selectionDecisions, selectionTools } from '../console/group-actions.ts';
 import { type DrillContext, isFullDrill } from '../context.ts';
 import { shownGap } from '../debrief/report-gap.ts';
-import { groupCheckbox, selectionDecisions, selectionTools } from '../group-actions.ts';
 import { groupSummary, typeName } from '../group-text.ts';
 
 /** More lanes take one row each. The picture is low in a host page, and above a debrief's time bar. */

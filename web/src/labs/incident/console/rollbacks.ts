@@ -1,5 +1,5 @@
 // What the console shows of a wrong rollback that has not been undone.
-import type { Screen } from '../../core/types/incident.ts';
+import type { Screen } from '../../../core/types/incident.ts';
 
 /** New messages fail although no code is left to fix. */
 export const needsUndo = ({ stopped_after, has_logs, can_deploy_fix, fix_choices }: Screen): boolean =>

@@ -1,6 +1,6 @@
 // The incident's clock, with the time limits that are still open and a running redrive's progress.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { DrillContext } from './context.ts';
+import type { DrillContext } from '../context.ts';
 import { hasOpenFailure } from './failed-redrive.ts';
 import { runningRedrive } from './playback.ts';
 

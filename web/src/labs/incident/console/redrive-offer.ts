@@ -1,6 +1,6 @@
 // What the main button may offer after a redrive has begun. A warning about it rules out sending the rest.
-import type { Entry, Screen } from '../../core/types/incident.ts';
-import { minutesAgo } from './time-of-day.ts';
+import type { Entry, Screen } from '../../../core/types/incident.ts';
+import { minutesAgo } from '../time-of-day.ts';
 
 export type RedriveOffer =
   /** It is running, and has failed or drawn a complaint. */

@@ -1,11 +1,11 @@
 // One dialog per decision: Redrive, sending the rest, Hold, Archive, a redrive without gates, and closing the incident.
 import { html, nothing } from 'lit';
-import type { ArchiveReason, Group, Selection } from '../../core/types/incident.ts';
-import { close } from '../../ui/dialog.ts';
-import { fold } from '../../ui/fold.ts';
-import { type DialogName, type DrillContext, hasKnownHarm, isLastDecision, selectedGroups } from './context.ts';
+import type { ArchiveReason, Group, Selection } from '../../../core/types/incident.ts';
+import { close } from '../../../ui/dialog.ts';
+import { fold } from '../../../ui/fold.ts';
+import { type DialogName, type DrillContext, hasKnownHarm, isLastDecision, selectedGroups } from '../context.ts';
+import { describeGroup } from '../group-text.ts';
 import { type Alternative, type DialogContent, type DialogState, lookupButton, question } from './dialog-parts.ts';
-import { describeGroup } from './group-text.ts';
 import { dialogWarning, onHoldAfterHolding, onHoldAfterTaking } from './holds.ts';
 import { redriveDialog } from './redrive-dialog.ts';
 import { sendRestDialog } from './send-rest-dialog.ts';

@@ -1,7 +1,7 @@
 // The Redrive dialog: the learner's claims, the gates, and the pace of the redrive.
 import { html, nothing } from 'lit';
-import type { Claim, Selection } from '../../core/types/incident.ts';
-import { type DrillContext, keyHours, needsDatabase, selectedGroups } from './context.ts';
+import type { Claim, Selection } from '../../../core/types/incident.ts';
+import { type DrillContext, keyHours, needsDatabase, selectedGroups } from '../context.ts';
 import { type DialogContent, type DialogState, failedRateNote, question, setting } from './dialog-parts.ts';
 import { gateList } from './gates.ts';
 import { onHoldAfterTaking } from './holds.ts';

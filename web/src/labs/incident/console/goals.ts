@@ -1,8 +1,8 @@
 // What the learner is asked to do: the brief that a drill opens on, and Goals, which adds the rules and the terms.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { glossaryTexts, type Term } from '../../ui/glossary/words.en.ts';
-import { withCast, withoutMarks } from '../../ui/picture/cast.ts';
-import { type DrillContext, isUntouched, keyHours } from './context.ts';
+import { glossaryTexts, type Term } from '../../../ui/glossary/words.en.ts';
+import { withCast, withoutMarks } from '../../../ui/picture/cast.ts';
+import { type DrillContext, isUntouched, keyHours } from '../context.ts';
 
 export const goalStyles = css`
   .brief,

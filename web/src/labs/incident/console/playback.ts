@@ -1,7 +1,7 @@
 // A running redrive, and its controls.
-import type { Progress } from '../../core/types/incident.ts';
-import type { LabAction } from '../../ui/shell/control-bar.ts';
-import type { DrillContext } from './context.ts';
+import type { Progress } from '../../../core/types/incident.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
+import type { DrillContext } from '../context.ts';
 
 export const runningRedrive = ({ screen: { progress } }: DrillContext): Progress | undefined =>
   progress?.is_running ? progress : undefined;

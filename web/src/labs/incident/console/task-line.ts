@@ -1,6 +1,6 @@
 // The learner's next step: the question, which is never answered for them, and the forward button between redrives.
-import type { LabAction } from '../../ui/shell/control-bar.ts';
-import { cardTexts } from './card/words.en.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
+import { cardTexts } from '../card/words.en.ts';
 import {
   type DrillContext,
   hasTimedOut,
@@ -11,10 +11,10 @@ import {
   needsDatabase,
   redrivenGroups,
   showsCard,
-} from './context.ts';
+} from '../context.ts';
+import { nameGroups } from '../group-text.ts';
 import { errorWarning, hasOpenFailure, hasUnreadFailure, rateWarning } from './failed-redrive.ts';
 import { selectRedriven } from './group-actions.ts';
-import { nameGroups } from './group-text.ts';
 import { runningRedrive } from './playback.ts';
 import { hasUntestedFix, redriveOffer, repeatableRate } from './redrive-offer.ts';
 import { needsUndo, reportedRollback } from './rollbacks.ts';

@@ -1,9 +1,9 @@
 // What the result line says about the latest action.
-import type { Action, Entry, Mistake, Refusal } from '../../core/types/incident.ts';
-import type { Announcement } from '../../ui/answer.ts';
-import type { DrillContext } from './context.ts';
-import { describeCause, describeDecision } from './debrief/causes.ts';
-import { describeEvent } from './debrief/timeline.ts';
+import type { Action, Entry, Mistake, Refusal } from '../../../core/types/incident.ts';
+import type { Announcement } from '../../../ui/answer.ts';
+import type { DrillContext } from '../context.ts';
+import { describeCause, describeDecision } from '../debrief/causes.ts';
+import { describeEvent } from '../debrief/timeline.ts';
 import { hasNewComplaint, redriveOffer } from './redrive-offer.ts';
 
 /** What happened last. It is put into words when it is shown, so it follows a change of language. */

@@ -1,9 +1,9 @@
 // The dialog after a canary: what the provider has said of the rest, and the ways to find out more. It advises none of them.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Group } from '../../core/types/incident.ts';
-import type { DrillContext } from './context.ts';
+import type { Group } from '../../../core/types/incident.ts';
+import type { DrillContext } from '../context.ts';
+import { describeGroup, providerAnswer } from '../group-text.ts';
 import { type DialogContent, type DialogState, failedRateNote, lookupButton, setting } from './dialog-parts.ts';
-import { describeGroup, providerAnswer } from './group-text.ts';
 import { onHold } from './holds.ts';
 import { isWaitDue } from './redrive-offer.ts';
 

@@ -1,8 +1,8 @@
 // What the decision dialogs share: their state, their styles, and a question with its answers.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Action, ArchiveReason, Claim, HoldCause, LookupOffer } from '../../core/types/incident.ts';
-import { segments } from '../../ui/shell/segments.ts';
-import type { DialogName, DrillContext } from './context.ts';
+import type { Action, ArchiveReason, Claim, HoldCause, LookupOffer } from '../../../core/types/incident.ts';
+import { segments } from '../../../ui/shell/segments.ts';
+import type { DialogName, DrillContext } from '../context.ts';
 
 export const decisionDialogStyles = css`
   dialog.decide {

@@ -1,7 +1,7 @@
 // The row of small links that leads to everything that is not the next step.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { LabAction } from '../../ui/shell/control-bar.ts';
-import { type DrillContext, hasKnownHarm } from './context.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
+import { type DrillContext, hasKnownHarm } from '../context.ts';
 import { runningRedrive } from './playback.ts';
 
 export const linkStyles = css`

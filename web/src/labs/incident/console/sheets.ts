@@ -1,17 +1,17 @@
 // The dialogs that decide nothing about a group: the evidence in full, Goals, and More, which has the rarer controls and the history.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { checkbox } from '../../ui/controls.ts';
-import { close } from '../../ui/dialog.ts';
-import { plainDigits } from '../../ui/shell/typed-number.ts';
-import { allPosts } from './channel/channel.ts';
-import { type DrillContext, type EvidenceName, hasTranscripts, isFullDrill, type SheetName } from './context.ts';
-import { describeEvent } from './debrief/timeline.ts';
-import { deploysPanel } from './evidence/deploys-panel.ts';
-import { logsPanel } from './evidence/logs-panel.ts';
-import { messagePanel } from './evidence/message-panel.ts';
-import { databasePanel, providerRowsPanel } from './evidence/rows-panel.ts';
-import { evidenceTexts } from './evidence/words.en.ts';
+import { checkbox } from '../../../ui/controls.ts';
+import { close } from '../../../ui/dialog.ts';
+import { plainDigits } from '../../../ui/shell/typed-number.ts';
+import { allPosts } from '../channel/channel.ts';
+import { type DrillContext, type EvidenceName, hasTranscripts, isFullDrill, type SheetName } from '../context.ts';
+import { describeEvent } from '../debrief/timeline.ts';
+import { deploysPanel } from '../evidence/deploys-panel.ts';
+import { logsPanel } from '../evidence/logs-panel.ts';
+import { messagePanel } from '../evidence/message-panel.ts';
+import { databasePanel, providerRowsPanel } from '../evidence/rows-panel.ts';
+import { evidenceTexts } from '../evidence/words.en.ts';
 import { goals } from './goals.ts';
 import { toggleSelecting } from './group-actions.ts';
 import { runningRedrive } from './playback.ts';

@@ -1,7 +1,7 @@
 // The warning that an incident can close itself with messages on hold. It depends only on what the learner can see.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Group, Screen } from '../../core/types/incident.ts';
-import { type DialogName, type DrillContext, isLastDecision } from './context.ts';
+import type { Group, Screen } from '../../../core/types/incident.ts';
+import { type DialogName, type DrillContext, isLastDecision } from '../context.ts';
 
 export const holdWarningStyles = css`
   .hold-warning {

@@ -1,11 +1,11 @@
 // The eight gates in the Redrive dialog, folded unless one of them refuses a selected message.
 import { css, html, type TemplateResult } from 'lit';
-import type { GateCount, Selection } from '../../core/types/incident.ts';
-import type { Gate } from '../../core/view.ts';
-import { signs } from '../../ui/gate-signs.ts';
-import { gateNumber } from '../../ui/picture/gate-number.ts';
-import { icon } from '../../ui/shell/icon.ts';
-import type { DrillContext } from './context.ts';
+import type { GateCount, Selection } from '../../../core/types/incident.ts';
+import type { Gate } from '../../../core/view.ts';
+import { signs } from '../../../ui/gate-signs.ts';
+import { gateNumber } from '../../../ui/picture/gate-number.ts';
+import { icon } from '../../../ui/shell/icon.ts';
+import type { DrillContext } from '../context.ts';
 
 export const gateStyles = css`
   .decide summary {

@@ -1,17 +1,17 @@
 // An open incident: the picture and the open group's card. A narrow screen shows one of them at a time.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Announcement } from '../../ui/answer.ts';
-import { icon } from '../../ui/shell/icon.ts';
-import { keepInView } from '../../ui/shell/stop-layout.ts';
-import { consoleCard } from './card/console-card.ts';
-import { currentPost, latestPost } from './channel/channel.ts';
-import { type DrillContext, isFullDrill, isUntouched } from './context.ts';
+import type { Announcement } from '../../../ui/answer.ts';
+import { icon } from '../../../ui/shell/icon.ts';
+import { keepInView } from '../../../ui/shell/stop-layout.ts';
+import { consoleCard } from '../card/console-card.ts';
+import { currentPost, latestPost } from '../channel/channel.ts';
+import { type DrillContext, isFullDrill, isUntouched } from '../context.ts';
+import { groupSummary } from '../group-text.ts';
+import { scene } from '../scene/scene.ts';
 import { brief, showsBrief } from './goals.ts';
 import { groupCheckbox, selectionDecisions } from './group-actions.ts';
-import { groupSummary } from './group-text.ts';
 import { closeFailedLink, incidentLinks } from './links.ts';
 import { runningRedrive } from './playback.ts';
-import { scene } from './scene/scene.ts';
 import { clock } from './status.ts';
 import { introduction, nextStep, rowQuestions } from './task-line.ts';
 

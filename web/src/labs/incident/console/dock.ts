@@ -1,13 +1,13 @@
 // The drill's dock: one question and its buttons. The story column adds the title, the latest post and the result.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Announcement } from '../../ui/answer.ts';
-import { withCast } from '../../ui/picture/cast.ts';
-import type { Control } from '../../ui/shell/control-bar.ts';
-import { dock } from '../../ui/shell/dock.ts';
-import { renamedRegion } from '../../ui/shell/renamed.ts';
-import { spoken } from '../../ui/shell/spoken.ts';
-import { latestPost, postStyles } from './channel/channel.ts';
-import { type DrillContext, hasKnownHarm, isFullDrill, isUntouched } from './context.ts';
+import type { Announcement } from '../../../ui/answer.ts';
+import { withCast } from '../../../ui/picture/cast.ts';
+import type { Control } from '../../../ui/shell/control-bar.ts';
+import { dock } from '../../../ui/shell/dock.ts';
+import { renamedRegion } from '../../../ui/shell/renamed.ts';
+import { spoken } from '../../../ui/shell/spoken.ts';
+import { latestPost, postStyles } from '../channel/channel.ts';
+import { type DrillContext, hasKnownHarm, isFullDrill, isUntouched } from '../context.ts';
 import { brief, goalStyles, showsBrief } from './goals.ts';
 import { decisionStyles, decisions, offersDecisions } from './group-actions.ts';
 import { holdWarningStyles, standingWarning } from './holds.ts';

@@ -1,6 +1,6 @@
 // Plays a running redrive, one minute at a time, and pauses it at its first failure and at a complaint.
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
-import type { Screen } from '../../core/types/incident.ts';
+import type { Screen } from '../../../core/types/incident.ts';
 import { complaints } from './redrive-offer.ts';
 
 const MINUTE_MS = 2000;

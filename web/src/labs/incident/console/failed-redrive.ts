@@ -1,6 +1,6 @@
 // What the task line says, and where it leads, once redriven messages have failed again.
-import type { Screen } from '../../core/types/incident.ts';
-import { type DrillContext, showsCard } from './context.ts';
+import type { Screen } from '../../../core/types/incident.ts';
+import { type DrillContext, showsCard } from '../context.ts';
 import { DECISIONS, DEPLOYS, hasFollowedRedrive } from './redrive-offer.ts';
 
 /** The latest redrive had failures, and the learner has neither deployed nor decided anything since. */

@@ -1,9 +1,9 @@
 // Selecting groups, and the four things to do with the open or selected ones.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { Group } from '../../core/types/incident.ts';
-import { type DrillContext, redrivenGroups } from './context.ts';
-import { describeGroup } from './group-text.ts';
+import type { Group } from '../../../core/types/incident.ts';
+import { type DrillContext, redrivenGroups } from '../context.ts';
+import { describeGroup } from '../group-text.ts';
 import { runningRedrive } from './playback.ts';
 
 export const decisionStyles = css`
