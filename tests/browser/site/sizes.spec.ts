@@ -1,5 +1,6 @@
 // What a visit costs: all that a page asks for while it loads, brotli-compressed as a host would send it.
 import { readdirSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { expect, type Page, type Request, test } from '@playwright/test';
@@ -8,6 +9,7 @@ import { pageLab } from '../../../web/src/core/manifest.ts';
 import { PYTHON_FILES } from '../../../web/src/labs/code/sandbox/python-files.ts';
 import { type LabName, lessonPage } from '../../../web/src/site/registry.ts';
 import { overviews, tools } from '../../../web/src/site/structure.ts';
+import { archive } from '../installed-package.ts';
 import { answers, listen, whole } from '../lab.ts';
 import { playScenes } from '../lesson.ts';
 
@@ -126,7 +128,7 @@ test('the forms of one file are at most 580 KB by gzip, the whole course 4.1 MB,
 });
 
 test('dist has only what the manual names, and its site has no Markdown or package', { tag: '@gate' }, () => {
-  expect(readdirSync(dist).filter((name) => name !== 'release').sort()).toEqual(['dlq-lab-course.html', 'package', 'site', 'sizes.md']);
+  expect(readdirSync(dist).filter((name) => name !== 'release').sort()).toEqual([basename(archive), 'dlq-lab-course.html', 'package', 'site', 'sizes.md']);
   expect(readFileSync(`${dist}/dlq-lab-course.html`).equals(readFileSync(`${site}/dlq-lab-course.html`))).toBe(true);
   expect(filesIn(site).filter((file) => file.endsWith('.md') || file.startsWith('/package/'))).toEqual([]);
 });
