@@ -7,7 +7,7 @@ export const words: ScenesText = {
     headline: 'ยอดที่ตัดหลังหมดอายุ',
     unfixed: 'นับอายุจากเวลาเข้าคิว',
     setup: ({ ttl }) =>
-      `ออเดอร์หมดอายุที่ tick ${ttl} มี [#gate:gate] 5 ตรวจก่อนส่ง\nอีก 1 tick ต่อมา [worker#consumer:consumer] จะตรวจซ้ำ แต่นับอายุจากเวลาเข้าคิว`,
+      `ออเดอร์จะหมดอายุที่ tick ${ttl} โดย [#gate:gate] 5 จะเช็กอายุก่อนส่ง\nอีก 1 tick ต่อมา [worker#consumer:consumer] จะตรวจซ้ำ แต่นับอายุจากเวลาเข้าคิว`,
     ask: 'ลองทำให้พัง: ต้อง [#redrive:redrive] ตอนไหน ออเดอร์ที่หมดอายุจึงจะถูกตัดเงิน?',
     redrive: 'Redrive ตอนนี้',
     tried: { inTime: 'ยังไม่พัง', refused: 'ถูกปฏิเสธ' },

@@ -30,7 +30,8 @@ export const words: CrashText = {
       together: {
         label: 'Commit ยอดเงินพร้อมกับ ID',
         verdict: 'แบบนี้เรียกว่า [#idempotent:idempotent consumer]:',
-        why: () => 'ถ้า crash ก่อน [#commit:commit] จะยกเลิกทั้งคู่ ถ้าหลังจากนั้นจะเจอ r1 แล้วข้าม\nแต่ธนาคารภายนอกอยู่นอก [#transaction:transaction]',
+        why: () =>
+          'ถ้า crash ก่อน [#commit:commit] จะยกเลิกทั้งคู่ ถ้า crash หลัง commit รอบใหม่จะเจอ r1 จึงไม่จ่ายซ้ำ\nแต่ธนาคารภายนอกอยู่นอก [#transaction:transaction]',
       },
       ackFirst: {
         label: 'Ack ก่อน แล้วจึงจ่าย',
