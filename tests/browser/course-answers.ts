@@ -1,20 +1,12 @@
 // The reference answers of the path's stops, in order, each with the time that the course allows a learner for it.
-import type { Frame, Page } from '@playwright/test';
-import { words as patternsEn } from '../../web/src/labs/patterns/words.en.ts';
-import { words as patternsThSource } from '../../web/src/labs/patterns/words.th.ts';
+import type { Page } from '@playwright/test';
 import type { StopId } from '../../web/src/site/path.ts';
 import { questions } from '../../web/src/site/review/questions.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { solutionOf } from './code-driver.ts';
-import { DrillPlayer, leaveBrief } from './drill-player.ts';
-import { referenceLink } from './drill-reference.ts';
 import { expect, turnTo } from './lab.ts';
 import { handOver, RIGHT_NOTE, redriveAt } from './lesson.ts';
 import { failQuiz } from './quiz-player.ts';
-import { expectStopFits } from './stop-window.ts';
-import { displayed } from './words.ts';
-
-const patternsTh = displayed(patternsThSource);
 
 interface Answer {
   /** Thinking, and the answer's own clicks and typing. */
@@ -22,13 +14,11 @@ interface Answer {
   give(page: Page, language: Language): Promise<void>;
 }
 
-const SECONDS = { click: 10, decision: 30, run: 60, design: 180, code: 300, shortDrill: 300, drill: 900 };
+const SECONDS = { click: 10, decision: 30, run: 60, code: 300 };
 
 const press = (page: Page, action: string): Promise<void> => page.locator(`[data-action=${action}]`).click();
 
 const decision = (action: string): Answer => ({ seconds: SECONDS.decision, give: (page) => press(page, action) });
-
-const design = (give: Answer['give']): Answer => ({ seconds: SECONDS.design, give });
 
 const handler = (task: string): Answer => ({
   seconds: SECONDS.code,
@@ -38,65 +28,16 @@ const handler = (task: string): Answer => ({
   },
 });
 
-async function playDrill(page: Page, variant: string, isReplay = false): Promise<void> {
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
-  await new DrillPlayer(page).play(variant, isReplay);
-}
-
-async function passOnReplay(page: Page, variant: string): Promise<void> {
-  await leaveBrief(page);
-  for (const action of ['close-incident', 'confirm']) await press(page, action);
-  await page.locator('[data-forward][data-action=replay]').click();
-  await playDrill(page, variant, true);
-}
-
-const openReference = async (page: Page, variant: string): Promise<void> => turnTo(page, await referenceLink(variant));
-
 /** Only chooses the variant. The walk answers its questions, one screen at a time. */
 const quiz = (variant: string): Answer => ({ seconds: 0, give: (page) => turnTo(page, variant) });
 
-/** The English walk plays each drill in the console. The others open the reference's link, which is quicker and finishes no stop. */
-const drill = (variant: string, seconds: number, play = playDrill, open = openReference): Answer => ({
-  seconds,
-  async give(page, language) {
-    if (language !== 'en') return open(page, variant);
-    await turnTo(page, variant);
-    await play(page, variant);
-  },
-});
-
-/** Stops the failures, gets the provider's report and archives a group by clicks. The reference's link does the rest. */
-async function decideFinalDrill(page: Page, variant: string): Promise<void> {
-  await turnTo(page, `2.incident.l~d..p.${variant}`);
-  const click = async (...selectors: string[]) => {
-    for (const selector of selectors) {
-      await page.locator(selector).click();
-      await expectStopFits(page);
-    }
-  };
-  await click('[data-action=show-deploys]', '[data-action=roll_back] >> nth=0', '.group .lane >> nth=0', '[data-action=request_report]');
-  // A wide window shows both panes, and has no switch.
-  if (await page.locator('.groups').isHidden()) await click('[data-action=switch-pane]');
-  await expect(page.locator('.group')).toHaveCount(5);
-  // This group has the calls that the provider executed.
-  await click('[data-key="1152"] .lane', '[data-action=archive]', 'dialog [value=already_done]', '[data-action=confirm]');
-  await expect(page.locator('.group')).toHaveCount(4);
-  await expect(page.locator('.group.open')).toBeInViewport({ ratio: 0.99 });
-  await openReference(page, variant);
-}
-
 async function crashRelay(page: Page): Promise<void> {
   for (const action of ['step', 'step', 'step', 'crash']) await press(page, action);
-  if ((page.viewportSize()?.height ?? 0) >= 520) await expect(page.locator('.exercise select').first()).toBeInViewport({ ratio: 1 });
 }
 
-export async function fixRelay(page: Page | Frame, language: Language): Promise<void> {
-  const patterns = { en: patternsEn, th: patternsTh }[language];
-  for (const choice of ['relay-publishes-first', 'stable-id', 'dedup'] as const) {
-    const label = patterns.choices[choice];
-    await page.locator('select', { hasText: label }).selectOption({ label });
-  }
-}
+const option = (name: string): Answer => ({ seconds: SECONDS.decision, give: (page) => page.locator(`[data-option=${name}]`).click() });
+
+const RELAY_FIX = ['relay-publishes-first', 'dedup', 'stable-id'].map(option);
 
 const redriveRate = (position: number): Answer => ({
   seconds: SECONDS.decision,
@@ -119,12 +60,12 @@ export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   handlers: [handler('idempotency-key')],
   'agent-tool': [handler('agent-tool')],
   inbox: [handler('inbox')],
-  'pattern-exercises': [{ seconds: SECONDS.run, give: crashRelay }, design(fixRelay)],
-  'expired-keys': [drill('expired-keys-7', SECONDS.shortDrill)],
-  'agent-v2': [drill('agent-v2-7', SECONDS.shortDrill)],
+  'pattern-exercises': [{ seconds: SECONDS.run, give: crashRelay }, ...RELAY_FIX],
+  'expired-keys': [quiz('expired-keys-7')],
+  'agent-v2': [quiz('agent-v2-7')],
   // 65, 10 and 20 messages a second.
   'flow-levels': [8, 3, 5].map(redriveRate),
-  'payments-v2': [drill('payments-v2-7', SECONDS.drill, passOnReplay, decideFinalDrill)],
+  'payments-v2': [quiz('payments-v2-7')],
   end: questions.map(() => ({ seconds: SECONDS.decision, give: (page: Page) => page.locator('.review button').first().click() })),
 };
 
@@ -136,8 +77,6 @@ const pressing = (...actions: string[]): Answer => ({
 });
 
 const after = (mistake: Answer, stop: StopId): Answer[] => [mistake, ...(referenceAnswers[stop] ?? [])];
-
-const giveUp = (variant: string, ...before: string[]): Answer[] => [pressing(...before, 'close-incident', 'confirm'), drill(variant, 0)];
 
 const duplicateWork: Answer = {
   seconds: 0,
@@ -158,14 +97,14 @@ export const answersWithMistakes: Partial<Record<StopId, Answer[]>> = {
   'pattern-exercises': after(pressing('step', 'step', 'step', 'step', 'step', 'again'), 'pattern-exercises').toSpliced(
     2,
     0,
-    pressing('check'),
+    option('commit-then-publish'),
   ),
-  'expired-keys': giveUp('expired-keys-7'),
+  'expired-keys': [quiz('expired-keys-7'), duplicateWork],
   'agent-tool': after(pressing('check'), 'agent-tool'),
-  'agent-v2': giveUp('agent-v2-7'),
+  'agent-v2': [quiz('agent-v2-7'), duplicateWork],
   // Its reference answers begin with two wrong rates.
   'flow-levels': referenceAnswers['flow-levels'] ?? [],
-  'payments-v2': giveUp('payments-v2-7', 'close-sheet'),
+  'payments-v2': [quiz('payments-v2-7'), duplicateWork],
   end: questions.map(({ right }) => ({
     seconds: 0,
     give: (page: Page) => page.locator(`.review button:not([data-option=${right}])`).first().click(),

@@ -75,7 +75,8 @@ export async function walkStop(
   inspect: (isUnchanged: boolean) => Promise<void>,
   given = referenceAnswers[stop.id] ?? [],
 ): Promise<Effort> {
-  const forward = page.locator('[data-forward]');
+  // An exercise shows its lab's forward button as a primary one.
+  const forward = page.locator('[data-forward], .primary[data-action=next-question], .primary[data-action=change-answer]');
   const answers = [...given];
   const effort: Effort = { words: 0, clicks: 0, answerSeconds: answers.reduce((sum, { seconds }) => sum + seconds, 0), questions: [] };
   const seen = new Set<string>();
@@ -101,20 +102,12 @@ export async function walkStop(
       await (await nextCause(page)).click();
       continue;
     }
-    if (action === 'revise') await forward.click();
-    // The deploys' dialog asks which to roll back, and covers the forward button that opened it.
-    const isAsked = !action || (action === 'show-deploys' && (await page.getByRole('dialog').isVisible()));
-    if (isAsked || action === 'revise' || (action === 'check' && answers.length > 0)) {
+    if (!action || (action === 'check' && answers.length > 0)) {
       expect(answers, 'an answer is due').not.toEqual([]);
       await answers.shift()?.give(page, language);
       continue;
     }
     expect(++effort.clicks).toBeLessThan(MAX_CLICKS);
-    // After a pass without a mark, the main button stays in the drill, and Next is beside it.
-    if (action === 'new-variant') {
-      await page.locator('.control-bar [data-action=next-page]').click();
-      break;
-    }
     await forward.click();
   }
   expect(answers, 'every answer was asked for').toEqual([]);

@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { openRun, QUERY, referenceLink } from './drill-reference.ts';
 import { expect } from './lab.ts';
+import { ensureConsole } from './quiz-player.ts';
 
 const SOURCES: Record<string, string> = { b: 'read_database', p: 'request_report' };
 const ARCHIVE_REASONS = ['already_done', 'superseded', 'copy', 'expired'];
@@ -21,6 +22,7 @@ const action = (name: string): string => `[data-action=${name}]`;
 
 /** Leaves the brief, which has no links, without taking a step. */
 export async function leaveBrief(page: Pick<Page, 'locator'>): Promise<void> {
+  await ensureConsole(page);
   await page
     .locator(`${action('start')}, .group .lane`)
     .first()
@@ -53,6 +55,7 @@ export class DrillPlayer {
     const link = await referenceLink(variant);
     const texts = (link.split('.')[2] ?? '').split('~');
     const steps = texts.map(parse);
+    await ensureConsole(this.#page);
     if (await this.#isShown(action('start'))) await this.#press(action('start'));
     for (const [index, step] of steps.entries()) {
       if (step.letter !== 'z') this.#played = link.replace(texts.join('~'), texts.slice(0, index).join('~'));

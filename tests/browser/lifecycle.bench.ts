@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import { sized } from './benchmark.ts';
+import { passQuiz } from './quiz-player.ts';
 import { expect, test, turnTo, whole } from './lab.ts';
 
 const window = (file: string) => `${target}/bindings/${file}`;
@@ -107,6 +108,18 @@ test('from action to paint, on a processor slowed four times', async ({ lab }) =
   const times = await paintTimes(lab.button(lab.text.actions.tick), rounds);
   await expect(lab.page.getByRole('slider')).toHaveValue(String(rounds));
   console.log(`action to paint, CPU slowed 4x: ${spread(times)} ms (budget 33 / 50)`);
+});
+
+test('from an answer to paint in the final drill', async ({ page }) => {
+  await page.goto('./incident.html?lang=en');
+  await whole(page);
+  const times: number[] = [];
+  for (let variant = 101; variant <= sized(103, 101); variant++) {
+    await turnTo(page, `payments-v2-${variant}`);
+    await passQuiz(page, { operate: async (control) => void times.push(...(await paintTimes(control, 1))) });
+  }
+  await expect(page.locator('.quiz-ending')).toBeVisible();
+  console.log(`final drill, answer to paint, CPU slowed 4x: ${spread(times)} ms (budget 33 / 50, and 1.2 times the main lab's median)`);
 });
 
 test('from action to paint in the incident drill, while 300 messages are redriven', async ({ page }) => {

@@ -1,4 +1,4 @@
-// Answers the questions of stops 1.2 and 1.4 from what their card shows, in either language. It never asks the core.
+// Answers the questions of a drill from what their card shows, in either language. It never asks the core.
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './lab.ts';
 
@@ -9,6 +9,7 @@ type Operate = (control: Locator) => Promise<void>;
 const pressEnter: Operate = (control) => control.press('Enter');
 
 const NOT_DONE = /not done|ยังไม่/;
+const UNWANTED = /cancelled|support|ยกเลิก|ถอน|เจ้าหน้าที่/;
 
 /** Presses actions and answers by name. Each waits until the previous answer has played. */
 export async function answer(scope: Scope, names: string[], operate: Operate = pressEnter): Promise<void> {
@@ -23,21 +24,42 @@ async function isCovered(scope: Scope): Promise<boolean> {
   return Boolean(bar && span && bar.x + bar.width <= span.x + span.width && bar.y < span.y + span.height);
 }
 
+const textOf = async (scope: Scope, selector: string): Promise<string> =>
+  (await scope.locator(selector).allTextContents()).join(' ').replaceAll('\u2060', '');
+
+/** Whether the key line gives an age below the hours for which keys are kept. */
+async function isKeyKept(scope: Scope): Promise<boolean> {
+  const line = await textOf(scope, '[data-fact=key]');
+  const hours = [...line.matchAll(/(\d+) (?:h\b|ชม)/g)].map(([, number]) => Number(number));
+  const [age = 0, kept = 0] = hours.length === 1 ? [0, ...hours] : hours;
+  return age < kept && !(await textOf(scope, '.excerpt')).includes('fallback');
+}
+
+/** What the open pile's card says about its work. */
+async function needOf(scope: Scope): Promise<'send' | 'nothing' | 'evidence'> {
+  const has = async (selector: string): Promise<boolean> => (await scope.locator(selector).count()) > 0;
+  if (UNWANTED.test(await textOf(scope, '[data-fact=database]')) || (await has('[data-failure=after_call]'))) return 'nothing';
+  if (await has('[data-failure=before_call]')) return 'send';
+  const finding = await textOf(scope, '[data-fact=lookup] b:not(.problem), [data-fact=report] b');
+  if (/\d/.test(finding)) return NOT_DONE.test(finding) ? 'send' : 'nothing';
+  return ((await has('.covered')) && (await isCovered(scope))) || (await isKeyKept(scope)) ? 'send' : 'evidence';
+}
+
+const ANSWERS = { send: ['canary', 'redrive', 'resume', 'archive'], nothing: ['archive'], evidence: ['look_up', 'hold'] };
+
 /** The name of the button that a careful reader presses next; undefined at an ending. */
 export async function rightAnswer(scope: Scope): Promise<string | undefined> {
-  const has = async (selector: string): Promise<boolean> => (await scope.locator(selector).count()) > 0;
   await expect(scope.locator('.quiz')).toBeVisible();
-  if (await has('.quiz-ending, [data-action=retry]')) return undefined;
-  for (const name of ['start', 'next-question']) if (await has(`[data-action=${name}]`)) return name;
-  if (await has('[data-option=undone-part]')) return 'undone-part';
-  if (await has('[data-option=deploy-0]')) {
-    const [, field = ''] = /: '?(\w+)/.exec(await scope.locator('.excerpt p').last().innerText()) ?? [];
-    return (await scope.locator('[data-option]').filter({ hasText: field }).getAttribute('data-option')) ?? undefined;
-  }
-  if (await has('[data-failure=before_call]')) return 'redrive';
-  const [finding] = (await scope.locator('.fact b').allInnerTexts()).filter((text) => /\d/.test(text));
-  if (finding) return NOT_DONE.test(finding.replaceAll('\u2060', '')) ? 'redrive' : 'archive';
-  return (await has('.covered')) && (await isCovered(scope)) ? 'redrive' : 'look_up';
+  const buttons = await scope
+    .locator('.dock :is([data-action], [data-option])')
+    .evaluateAll((all) => all.map(({ dataset }) => dataset['action'] ?? dataset['option']));
+  if (buttons.includes('retry') || (await scope.locator('.quiz-ending').count()) > 0) return undefined;
+  const only = ['start', 'next-question', 'get-evidence', 'redrive-part', 'fix_first'].find((name) => buttons.includes(name));
+  if (only) return only;
+  if (!buttons.includes('deploy-0')) return ANSWERS[await needOf(scope)].find((name) => buttons.includes(name));
+  const [, field = ''] = /: '?(\w+)/.exec(await scope.locator('.excerpt p').last().innerText()) ?? [];
+  const [named] = await scope.locator('[data-option]').filter({ hasText: field }).all();
+  return (await named?.getAttribute('data-option')) ?? 'deploy_fix';
 }
 
 /** Gives the right answers up to the ending, or up to the first button named `until`. Returns what it pressed. */
@@ -53,7 +75,13 @@ export async function passQuiz(scope: Scope, { until = '', operate = pressEnter 
 /** Redrives the group that needs a lookup, which duplicates some of its work. */
 export async function failQuiz(scope: Scope): Promise<void> {
   await passQuiz(scope, { until: 'look_up' });
-  await answer(scope, ['redrive']);
+  await answer(scope, [(await scope.locator('[data-option=resume]').count()) > 0 ? 'resume' : 'redrive']);
+}
+
+/** For a test of the console: a run that could be shown as questions opens in them. */
+export async function ensureConsole(scope: Scope): Promise<void> {
+  await expect(scope.locator('.drill')).toBeVisible();
+  if ((await scope.locator('.quiz').count()) > 0) await openConsole(scope);
 }
 
 /** Leaves the questions for the console. On a phone, the site has that button under More. */

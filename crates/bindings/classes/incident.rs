@@ -1,13 +1,24 @@
 //! The JavaScript class of the incident drill.
 
 use bindings::{DrillView, error, from_js, from_tagged_js, to_js};
-use incident::{Query, Run};
+use incident::{Query, QuizHistory, Refusal, Run};
 use js_sys::Error;
 use wasm_bindgen::prelude::*;
 
 /// One attempt at a variant of a drill.
 #[wasm_bindgen]
-pub struct DrillLab(Run);
+pub struct DrillLab {
+    run: Run,
+    /// From `readAnswers` until the first action of the console.
+    answers: Option<QuizHistory>,
+}
+
+impl DrillLab {
+    fn view(&self, query: &Query, refusal: Option<Refusal>) -> Result<JsValue, Error> {
+        let quiz = self.answers.as_ref().map(|answers| answers.quiz(&self.run));
+        to_js(&DrillView::new(&self.run, query, quiz, refusal))
+    }
+}
 
 #[wasm_bindgen]
 impl DrillLab {
@@ -21,7 +32,7 @@ impl DrillLab {
         if is_practice {
             run.mark_as_practice();
         }
-        Ok(DrillLab(run))
+        Ok(DrillLab { run, answers: None })
     }
 
     /// The current view.
@@ -29,7 +40,7 @@ impl DrillLab {
     /// # Errors
     /// Throws when the query is malformed.
     pub fn screen(&self, query: JsValue) -> Result<JsValue, Error> {
-        to_js(&DrillView::new(&self.0, &from_js(query)?, None))
+        self.view(&from_js(query)?, None)
     }
 
     /// Applies an action and returns the new view.
@@ -38,18 +49,32 @@ impl DrillLab {
     /// Throws when the action or the query is malformed. The run is then unchanged.
     pub fn act(&mut self, action: JsValue, query: JsValue) -> Result<JsValue, Error> {
         let query: Query = from_js(query)?;
-        let refusal = self.0.act(from_tagged_js(action)?).err();
-        to_js(&DrillView::new(&self.0, &query, refusal))
+        let refusal = self.run.act(from_tagged_js(action)?).err();
+        self.answers = None;
+        self.view(&query, refusal)
     }
 
-    /// Answers the next question of the screen's quiz, and returns the new view.
+    /// Reads the run as answers to questions, and returns the view. It has a quiz if answers can lead to this run.
+    ///
+    /// # Errors
+    /// Throws when the query is malformed.
+    #[wasm_bindgen(js_name = readAnswers)]
+    pub fn read_answers(&mut self, is_shuffled: bool, query: JsValue) -> Result<JsValue, Error> {
+        self.answers = QuizHistory::of(&self.run, is_shuffled);
+        self.screen(query)
+    }
+
+    /// Answers the next question of the view's quiz, and returns the new view.
     ///
     /// # Errors
     /// Throws when the answer or the query is malformed. The run is then unchanged.
     pub fn answer(&mut self, answer: JsValue, query: JsValue) -> Result<JsValue, Error> {
         let query: Query = from_js(query)?;
-        let refusal = self.0.answer(from_tagged_js(answer)?, query.is_shuffled).err();
-        to_js(&DrillView::new(&self.0, &query, refusal))
+        let refusal = match &mut self.answers {
+            Some(answers) => answers.answer(&mut self.run, from_tagged_js(answer)?).err(),
+            None => Some(Refusal::OutOfRange),
+        };
+        self.view(&query, refusal)
     }
 
     /// Returns the seed of a variant with different complications, searching from `seed`.
@@ -58,7 +83,7 @@ impl DrillLab {
     /// Throws when `seed` is not a whole number.
     #[wasm_bindgen(js_name = contrastingVariant)]
     pub fn contrasting_variant(&self, seed: JsValue) -> Result<JsValue, Error> {
-        to_js(&self.0.variant().contrasting(from_js(seed)?).seed)
+        to_js(&self.run.variant().contrasting(from_js(seed)?).seed)
     }
 
     /// Returns the DLQ as it was before the first redrive, with its evidence, as files for dead-letter triage.
@@ -67,7 +92,7 @@ impl DrillLab {
     /// Only if JavaScript cannot allocate the result.
     #[wasm_bindgen(js_name = exportForTriage)]
     pub fn export_for_triage(&self) -> Result<JsValue, Error> {
-        to_js(&self.0.export_for_review())
+        to_js(&self.run.export_for_review())
     }
 
     /// Verifies the completion codes in a pasted list by replaying them. Returns the rows of the teacher's results table.

@@ -19,9 +19,6 @@ import { displayed, labWords } from '../words.ts';
 const WORDS_PER_MINUTE = 150;
 const SECONDS_PER_CLICK = 10;
 
-/** The drills that every walk plays. */
-const QUIZZES = ['first-incident-v2', 'missing-row'];
-
 const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0);
 
 const estimate = ({ words, clicks, answerSeconds }: Effort): number =>
@@ -118,11 +115,8 @@ for (const [language, window] of [
     test('every screen of the path fits the window', { tag: window === 'phone' ? '@gate' : [] }, async ({ page }) => {
       test.slow();
       const heard = listen(page);
-      if (language === 'en') await page.clock.install();
       await page.goto('./index.html');
       const rows: (Stop & Effort)[] = [];
-      // A run that is opened from a link finishes nothing.
-      const staysOpen = (stop: Stop) => language !== 'en' && stop.page === 'incident' && !QUIZZES.includes(stop.id);
       const walkPart = async (part: PartId) => {
         for (const [index, stop] of path[part].entries()) {
           await test.step(stop.id, async () => {
@@ -142,24 +136,21 @@ for (const [language, window] of [
         await expect(page).toHaveURL(new RegExp(isChapter(part) ? `#${part}-recap$` : '#end$'));
         await whole(page);
         if (window === 'phone') await expectExplained(page, `the end of ${part}`);
-        await expect(page.locator('main.complete')).toHaveCount(Number(!path[part].some(staysOpen)));
+        await expect(page.locator('main.complete')).toHaveCount(1);
         await expect(page.locator('[data-forward]')).toBeInViewport({ ratio: 1 });
         await page.locator(isChapter(part) ? '[data-forward]' : '.split-actions [href$="#codes"]').click();
       }
-      // The English walk passes the final drill on a replay, and the others leave it open.
-      await expect(page.locator('.total')).toHaveText(language === 'en' ? /\b6 of 7/ : /6 จาก 7/);
+      await expect(page.locator('.total')).toHaveText(language === 'en' ? /\b7 of 7/ : /7 จาก 7/);
       await page.goBack();
       await page.locator('a.bonus').click();
       await walkPart('bonus');
-      await expect(page).toHaveURL(language === 'en' ? /#end$/ : /payments-v2/);
+      await expect(page).toHaveURL(/#end$/);
       await whole(page);
-      if (window === 'phone') await expectGraded(page, 6);
+      if (window === 'phone') await expectGraded(page, 7);
       await page.goto('./learn.html');
       heard.check();
       checkQuestions(rows);
-      await expect(page.locator('.tile:not(.done) .name')).toHaveText(
-        rows.filter(staysOpen).map(({ id }) => displayed(stopName(id, language))),
-      );
+      await expect(page.locator('.tile:not(.done) .name')).toHaveCount(0);
       if (language !== 'en') return;
       await checkMinutes(rows);
       await expect(page.locator('.path b + small')).toHaveText(rows.map(({ minutes }) => new RegExp(` ${overview.minutes(minutes)}$`)));

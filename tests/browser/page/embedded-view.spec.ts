@@ -4,7 +4,6 @@ import { lessonExercises, path, type Stop } from '../../../web/src/site/path.ts'
 import { packagedSets } from '../../../web/src/site/scorm/sets.ts';
 import { chapterGroups } from '../../../web/src/site/teach/gallery/entries.ts';
 import { solutionOf } from '../code-driver.ts';
-import { fixRelay } from '../course-answers.ts';
 import { allDecisions } from '../decision.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { expect, test } from '../elsewhere.ts';
@@ -64,9 +63,10 @@ const answers: Record<string, Step[]> = {
   ],
   'outbox-relay': [
     ...['step', 'step', 'step', 'crash'].map(action),
-    (frame) => walk(frame, 'outbox-relay', 6),
-    (frame) => fixRelay(frame, 'th'),
-    action('check'),
+    ...['commit-then-publish', 'relay-publishes-first', 'dedup', 'stable-id'].flatMap((choice, index) => [
+      ...(index === 0 ? [] : [action(index === 1 ? 'change-answer' : 'next-question')]),
+      `[data-option=${choice}]`,
+    ]),
   ],
   'ten-thousand-letters': ['[data-cause]', ...['8', '3', '5'].map((rate) => fill('.rate input', rate))],
 };

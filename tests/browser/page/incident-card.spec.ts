@@ -4,9 +4,10 @@ import { words } from '../../../web/src/labs/incident/card/words.en.ts';
 import { words as drillWords } from '../../../web/src/labs/incident/words.en.ts';
 import { faults } from '../axe.ts';
 import { expect, testOf, turnTo } from '../lab.ts';
+import { ensureConsole } from '../quiz-player.ts';
 import { windows } from '../stop-window.ts';
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 test.use({ viewport: windows.laptop });
 
 const action = (page: Page, name: string): Locator => page.locator(`[data-action=${name}]`);

@@ -4,7 +4,7 @@ import { expect, test } from '@playwright/test';
 import { runnerImport } from 'vite';
 import { translations } from '../../../web/build/translations.ts';
 import { type Debrief, drills, type Screen } from '../../../web/src/core/types/incident.ts';
-import { type DrillContext, INITIAL_VIEW } from '../../../web/src/labs/incident/context.ts';
+import { type ConsoleContext, INITIAL_VIEW } from '../../../web/src/labs/incident/console/context.ts';
 import { headline } from '../../../web/src/labs/incident/debrief/verdict.ts';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { spotsOf } from '../../../web/src/labs/incident/scene/trips.ts';
@@ -63,7 +63,7 @@ function taskLineFaults({ taskLine, nextStep }: TaskLine, screen: Screen, sent: 
     latestComplaint: () => undefined,
     look: (change: object) => Object.assign(query, change),
     goTo: (pane: string) => Object.assign(view, { pane }),
-  } as unknown as DrillContext;
+  } as unknown as ConsoleContext;
   const failed = failedAgain(screen);
   const groups = sent.flatMap((id) => failed.get(id) ?? []);
   const [line, { forward }] = [taskLine(context), nextStep(context)];
@@ -146,7 +146,7 @@ function shortfallNumbers(screen: Screen, debrief: Debrief): [string, number, nu
 
 for (const drill of drills) {
   test(`in ${RUNS} erring runs of ${drill}, the task line explains each failure, and the verdict counts what it names`, async () => {
-    const [tasks, { describeWithTotal }] = [await built<TaskLine>('task-line.ts'), await built<Causes>('debrief/causes.ts')];
+    const [tasks, { describeWithTotal }] = [await built<TaskLine>('console/task-line.ts'), await built<Causes>('debrief/causes.ts')];
     const faults: string[] = [];
     const seen = new Set<string>();
     for (let seed = 1; seed <= RUNS; seed++) {

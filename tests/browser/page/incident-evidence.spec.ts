@@ -5,9 +5,9 @@ import { formatMoney } from '../../../web/src/labs/incident/money.ts';
 import { faults } from '../axe.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { expect, testOf, turnTo } from '../lab.ts';
-import { openConsole } from '../quiz-player.ts';
+import { ensureConsole } from '../quiz-player.ts';
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 
 const action = (page: Page, name: string): Locator => page.locator(`[data-action=${name}]`);
 
@@ -30,7 +30,6 @@ test('a wrong rollback is reported in the channel, and can be undone in version 
   const deploys = page.locator('[data-open=deploys]');
   // No deploy is at fault in this drill.
   await opened('missing-row-1');
-  await openConsole(page);
   await action(page, 'read_deploys').click();
   await action(page, 'roll_back').first().dblclick();
   await expect(page.locator('.post').first()).toHaveAttribute('data-type', 'rollback_broke');

@@ -7,9 +7,10 @@ import { faults } from '../axe.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { embed, hosts } from '../embedded-view.ts';
 import { expect, Lab, testOf } from '../lab.ts';
+import { ensureConsole } from '../quiz-player.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
 const taskLine = (page: Page) => page.locator('.drill-question');
 const verdict = (page: Page) => page.locator('dlq-panel').getByRole('status');

@@ -5,12 +5,13 @@ import { words as evidenceWords } from '../../../web/src/labs/incident/evidence/
 import { words as wordsSource } from '../../../web/src/labs/incident/words.en.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { expect, Lab, testOf, turnTo } from '../lab.ts';
+import { ensureConsole } from '../quiz-player.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { displayed } from '../words.ts';
 
 const words = displayed(wordsSource);
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
 const finalDrill = (steps: string) => `2.incident.${steps}..p.payments-v2-7`;
 

@@ -5,10 +5,10 @@ import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { faults } from '../axe.ts';
 import { closingMove, type Move } from '../drill-learners.ts';
 import { expect, Lab, testOf } from '../lab.ts';
-import { openConsole } from '../quiz-player.ts';
+import { ensureConsole } from '../quiz-player.ts';
 import { windows } from '../stop-window.ts';
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
 
 const SEEDS = 120;
@@ -135,7 +135,6 @@ test('a redrive of the last held group takes all of it, unless the learner accep
 
 test('Hold warns before any other group is decided, and "Send the rest" repeats it', async ({ page, opened }) => {
   await opened('2.incident.l~p...missing-row-21');
-  await openConsole(page);
   await press(page, 'hold');
   await expect(page.locator('dialog .hold-warning')).toContainText(words.holds.willBe(22));
   await opened('2.incident.l~p~h1163-0~a1361~m1361-1~e1361-0~r1361-3-3-1~t...missing-row-21');

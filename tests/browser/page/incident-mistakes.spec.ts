@@ -7,10 +7,10 @@ import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { faults } from '../axe.ts';
 import { closingMove } from '../drill-learners.ts';
 import { expect, speak, testOf, turnTo } from '../lab.ts';
-import { openConsole } from '../quiz-player.ts';
+import { ensureConsole } from '../quiz-player.ts';
 import { windows } from '../stop-window.ts';
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
 const verdict = (page: Page) => page.locator('dlq-panel').getByRole('status');
 /** Without the joiners that keep Thai words whole. */
@@ -244,7 +244,6 @@ test.describe('on a touch screen', () => {
 
   test('the decision under the last tap looks like the others', async ({ page, opened }) => {
     await opened('2.incident.l~p...missing-row-21');
-    await openConsole(page);
     const colors = (name: string) => action(page, name).evaluate((it) => [getComputedStyle(it).background, getComputedStyle(it).border]);
     await action(page, 'archive').hover();
     expect(await colors('archive')).toEqual(await colors('hold'));

@@ -6,14 +6,14 @@ import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';
 import { embed, hosts } from '../embedded-view.ts';
 import { expect, Lab, testOf } from '../lab.ts';
-import { openConsole } from '../quiz-player.ts';
+import { ensureConsole } from '../quiz-player.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { open } from '../stored-links.ts';
 import { displayed } from '../words.ts';
 
 const words = displayed(wordsSource);
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 
 const action = (page: Pick<Page, 'locator'>, name: string) => page.locator(`[data-action=${name}]`);
 const panelShare = async (page: Page) => ((await page.locator('dlq-panel').boundingBox())?.height ?? Number.NaN) / windows.phone.height;
@@ -25,7 +25,6 @@ test.use({ language: 'th', viewport: windows.phone });
 
 test('the story leaves with the first press, which is no step, and a resumed drill skips it', async ({ page, opened }) => {
   await opened('first-incident-v2-7');
-  await openConsole(page);
   await expect(page.locator('.brief')).toContainText(words.stopLimit(30));
   expect(await faults(page)).toEqual([]);
   await action(page, 'start').click();
@@ -88,7 +87,6 @@ test('a complaint leads to its group’s card, and is not repeated after a looku
     await action(page, 'switch-pane').click();
   };
   await opened('2.incident.l~p..p.missing-row-7');
-  await openConsole(page);
   await new Lab(page, 'th').holdTime();
   await open(words.table.noRow);
   await redrive();

@@ -7,10 +7,10 @@ import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { DrillPlayer } from '../drill-player.ts';
 import { openRun, referenceLink } from '../drill-reference.ts';
 import { expect, Lab, testOf } from '../lab.ts';
-import { openConsole } from '../quiz-player.ts';
+import { ensureConsole } from '../quiz-player.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
 
 /** The most presses that a careful run may take, apart from opening More. */
@@ -47,7 +47,6 @@ for (const [language, window] of [
     for (const [variant, presses] of Object.entries(PRESSES)) {
       test(`${variant} takes at most ${presses} presses, with the clock and the next control in view`, async ({ page, opened }) => {
         await opened(variant);
-        if (/^(first-incident|missing-row)/.test(variant)) await openConsole(page);
         await new Lab(page, language).holdTime();
         const player = new DrillPlayer(page, async (control: Locator) => {
           for (const button of await control.and(page.locator(SOURCE_OR_REPAIR)).all())
@@ -126,7 +125,6 @@ test.describe('on a laptop', () => {
 
   test('the brief leaves with the first press, the decisions come with a lane, and Goals has the rules', async ({ page, opened }) => {
     await opened('first-incident-v2-7');
-    await openConsole(page);
     await expect(page.locator('dlq-panel .brief')).toContainText(words.stopLimit(30));
     await expect(page.locator('.decisions')).toHaveCount(0);
     const place = await page.locator('[data-forward]').boundingBox();

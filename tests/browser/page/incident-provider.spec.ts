@@ -5,10 +5,10 @@ import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';
 import { expect, testOf, turnTo } from '../lab.ts';
-import { openConsole } from '../quiz-player.ts';
+import { ensureConsole } from '../quiz-player.ts';
 import { windows } from '../stop-window.ts';
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 const openLane = (page: Page, key: string) => page.locator(`[data-key="${key}"] .lane`).click();
 const markup = (page: Page, selector: string) => page.locator(selector).evaluate((it) => it.outerHTML.replace(/<!--.*?-->/g, ''));
 
@@ -61,6 +61,7 @@ for (const size of [windows.phone, { width: 360, height: 560 }, { width: 320, he
     await expect(page.locator('.provider .harms b')).toHaveCount(3);
     for (const link of [allHarms, allHarms.replace('~w2', '~w2~c'), ...drills.map((drill) => `2.incident.l..p.${drill}-3`)]) {
       await turnTo(page, link);
+      await ensureConsole(page);
       const box = (part: string) => page.locator(part).evaluate((it) => it.getBoundingClientRect().toJSON() as DOMRect);
       const [consumer, provider, succeeded] = await Promise.all([box('.consumer'), box('.provider .actor'), box('.succeeded')]);
       expect(provider.left, link).toBeGreaterThan(consumer.left);
@@ -75,7 +76,6 @@ for (const size of [windows.phone, { width: 360, height: 560 }, { width: 320, he
 
 test('the time bar puts the failures before or after the cutoff, as their times are', async ({ page, opened }) => {
   await opened('2.incident.l~p..p.missing-row-3');
-  await openConsole(page);
   const edges = (part: string) => page.locator(`.time-bar ${part}`).evaluate((it) => it.getBoundingClientRect().toJSON() as DOMRect);
   await openLane(page, '1451');
   const cutoff = (await edges('.covered')).right;

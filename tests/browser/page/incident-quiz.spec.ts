@@ -1,6 +1,7 @@
 // Stops 1.2 and 1.4, which ask one question at a time.
 import type { Locator, Page } from '@playwright/test';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
+import { words as verdictSource } from '../../../web/src/labs/incident/quiz/verdict/words.en.ts';
 import { words as source } from '../../../web/src/labs/incident/quiz/words.en.ts';
 import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';
@@ -10,7 +11,7 @@ import { seeded } from '../seeded.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { displayed } from '../words.ts';
 
-const words = displayed(source);
+const words = { ...displayed(source), ...displayed(verdictSource) };
 const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
 
 /** In the first two variants of `missing-row`, the trap is a late call and a call to the fallback account. */
@@ -23,9 +24,9 @@ const count = async (page: Page, spot: string) => Number(await page.locator(`[da
 const minutes = async (page: Page) => (await page.locator('.quiz-ending dd').allInnerTexts()).map((text) => Number.parseInt(text, 10));
 
 for (const [variant, answers] of [
-  [FIRST_ALERT, ['deploy-0', 'redrive', 'look_up', 'undone-part']],
-  [LATE, ['archive', 'redrive', 'look_up', 'undone-part']],
-  [FALLBACK, ['archive', 'redrive', 'look_up', 'undone-part']],
+  [FIRST_ALERT, ['deploy-0', 'redrive', 'look_up', 'redrive-part']],
+  [LATE, ['archive', 'redrive', 'look_up', 'redrive-part']],
+  [FALLBACK, ['archive', 'redrive', 'look_up', 'redrive-part']],
 ] as const) {
   test(`${variant} is passed by keyboard from its cards alone, and earns the console's code`, async ({ page, opened }) => {
     await opened(variant);
@@ -50,7 +51,9 @@ for (const [variant, answers] of [
     const { code, screen } = (await openRun(new URL(page.url()).hash.slice(1))).screen({});
     expect((await storedCodes(page)).trim()).toBe(code);
     expect(await minutes(page)).toEqual([screen.elapsed, screen.elapsed]);
-    await expect(page.locator('.quiz-ending')).toContainText(words.ending.totals(screen.counts.succeeded, screen.counts.archived));
+    await expect(page.locator('.quiz-ending')).toContainText(
+      `${await count(page, 'succeeded')} redriven + ${screen.counts.archived} archived.`,
+    );
     expect(await steps.jsonValue()).toEqual(expect.arrayContaining(['read_logs', 'look_up', 'redrive', 'tick', 'archive']));
   });
 }
@@ -100,7 +103,7 @@ for (const { variant, until, wrong, harm, clue, advice } of [
     wrong: 'redrive',
     harm: /^15 .* twice$/,
     clue: 'mark:text("POST")',
-    advice: words.advice.look_up,
+    advice: words.advice.lookUpBeforeRedrive,
   },
   {
     variant: LATE,
@@ -108,24 +111,23 @@ for (const { variant, until, wrong, harm, clue, advice } of [
     wrong: 'redrive',
     harm: /^13 .* twice$/,
     clue: '[data-fact=report] mark',
-    advice: words.advice.archive,
+    advice: words.advice.archiveDone,
   },
-  { variant: LATE, until: 'look_up', wrong: 'archive', harm: /^13 orders lost$/, clue: '.time-bar.marked', advice: words.advice.look_up },
+  {
+    variant: LATE,
+    until: 'look_up',
+    wrong: 'archive',
+    harm: /^13 orders lost$/,
+    clue: '.time-bar.marked',
+    advice: words.advice.lookUpBeforeArchive,
+  },
   {
     variant: FALLBACK,
     until: 'look_up',
     wrong: 'redrive',
     harm: /^16 .* twice$/,
     clue: 'mark:text("fallback")',
-    advice: words.advice.look_up,
-  },
-  {
-    variant: FALLBACK,
-    until: 'undone-part',
-    wrong: 'done-part',
-    harm: /^16 .* 13 orders lost$/,
-    clue: '[data-fact=lookup] mark',
-    advice: words.advice.redrive_part,
+    advice: words.advice.lookUpBeforeRedrive,
   },
 ]) {
   test(`in ${variant}, ${wrong} in place of ${until} closes the incident, and marks the clue`, async ({ page, opened }) => {
@@ -141,6 +143,29 @@ for (const { variant, until, wrong, harm, clue, advice } of [
     expect(await storedCodes(page)).toBe('');
   });
 }
+
+test('the trays and the ending count only messages that reached the DLQ', async ({ page, opened }) => {
+  await opened(FIRST_ALERT);
+  await answer(page, ['start', 'deploy-1', 'deploy-0']);
+  expect(await count(page, 'succeeded')).toBe(0);
+  const waiting = await count(page, 'dlq');
+  await passQuiz(page);
+  expect((await count(page, 'succeeded')) + (await count(page, 'archived'))).toBe(waiting);
+  await expect(page.locator('.quiz-ending')).toContainText(`${waiting} messages reached the DLQ`);
+});
+
+test('on a low phone, the line that a lookup’s verdict cites is in view, and its mark stays within that line', async ({ page, opened }) => {
+  await page.setViewportSize({ width: 360, height: 560 });
+  for (const variant of [LATE, FALLBACK]) {
+    await opened(variant);
+    await answer(page, ['start', 'next-question', 'look_up']);
+    await expect(page.locator('mark')).toBeInViewport({ ratio: 1 });
+    await passQuiz(page, { until: 'redrive-part' });
+    await expect(page.locator('.marked .track:has(.calls)')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('[data-fact=lookup]')).toBeInViewport({ ratio: 0.98 });
+  }
+  await expect(page.locator('.excerpt mark')).toHaveCSS('outline-style', 'none');
+});
 
 test('after a failure the same variant is practice, and a new one shuffles its groups and earns the mark', async ({ page, opened }) => {
   await opened(LATE);
@@ -172,7 +197,7 @@ test('a reload, Back and a change of language lose no answer', async ({ page, op
     await answer(page, [name]);
     if ((await rightAnswer(page)) === 'next-question') await answer(page, ['next-question']);
     const [shown, next] = [await state(), await rightAnswer(page)];
-    await turnTo(page, 'expired-keys-1');
+    await turnTo(page, 'payments-1');
     await page.goBack();
     await expect.poll(state).toEqual(shown);
     await opened();

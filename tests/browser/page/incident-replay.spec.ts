@@ -4,9 +4,9 @@ import { storageKeys } from '../../../web/src/core/storage.ts';
 import { words } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { referenceCode, referenceLink } from '../drill-reference.ts';
 import { expect, testOf } from '../lab.ts';
-import { openConsole } from '../quiz-player.ts';
+import { ensureConsole } from '../quiz-player.ts';
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 
 const VARIANT = 'first-incident-v2-1';
 const PASS = 'passed.first-incident-v2';
@@ -80,13 +80,12 @@ test('a first attempt that passes says that it has earned the mark', async ({ pa
 
 test('new-DRILL starts a run that can earn a mark, or resumes one that is unfinished', async ({ page, opened }) => {
   await opened('missing-row-1');
-  await openConsole(page);
   await press(page, 'read-logs', 'close-incident', 'confirm', 'replay');
   await opened('new-missing-row');
   await expect(page).toHaveURL(/#missing-row-(?!1$)\d+$/);
   await expect(page.locator('dlq-lab-incident')).toHaveJSProperty('entry', 'missing-row');
-  await press(page, 'start');
-  await expect(page).toHaveURL(/#2\.incident\.l~p\.\.\.missing-row-\d+$/);
+  await press(page, 'read-logs');
+  await expect(page).toHaveURL(/#2\.incident\.l\.\.\.missing-row-\d+$/);
   const unfinished = page.url();
   for (const link of ['missing-row-1', VARIANT, 'new-missing-row']) await opened(link);
   await expect(page).toHaveURL(unfinished);

@@ -10,11 +10,12 @@ import { words as thaiEvidenceSource } from '../../../web/src/labs/incident/evid
 import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { openRun, referenceLink } from '../drill-reference.ts';
 import { expect, Lab, testOf } from '../lab.ts';
+import { ensureConsole } from '../quiz-player.ts';
 import { displayed } from '../words.ts';
 
 const thaiEvidence = displayed(thaiEvidenceSource);
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
 const forward = (page: Page) => page.locator('[data-forward]');
 
@@ -96,13 +97,16 @@ test('a complaint after a canary replaces "Send the rest" with the evidence', as
   for (const name of ['confirm', 'next-minute', 'send-rest']) await action(page, name).click();
   await expect(page.getByRole('dialog')).toContainText(/14 × .*503/);
   await action(page, 'wait-for-complaints').click();
+  const warning = words.forward.afterComplaint(await page.locator('.group.open .summary > b').innerText());
   // The group's card is open already, so only another group needs a button that leads there.
-  await expect(page.locator('dlq-panel .due')).toHaveText(words.forward.afterComplaint);
+  await expect(page.locator('dlq-panel .due')).toHaveText(warning);
   await expect(forward(page)).toHaveCount(0);
   await page.locator('.group:not(.open) .lane').first().click();
   await expect(forward(page)).toHaveText(words.forward.showEvidence);
+  // It names its group, because another one is open.
+  await expect(page.locator('dlq-panel .due')).toHaveText(warning);
   await forward(page).click();
-  await expect(page.locator('dlq-panel .due')).toHaveText(words.forward.afterComplaint);
+  await expect(page.locator('dlq-panel .due')).toHaveText(warning);
 });
 
 test('a pass after a wrong rollback and a long wait lists both, in the note too', async ({ page, opened }) => {

@@ -6,13 +6,13 @@ import { faults } from '../axe.ts';
 import { DrillPlayer, selectEveryGroup } from '../drill-player.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { expect, Lab, testOf, turnTo } from '../lab.ts';
-import { openConsole } from '../quiz-player.ts';
+import { ensureConsole } from '../quiz-player.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { displayed } from '../words.ts';
 
 const words = displayed(wordsSource);
 
-const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const test = testOf('incident', ensureConsole);
 
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
 const answer = (page: Page, value: string) => page.locator(`dialog [value=${value}]`);
@@ -55,12 +55,9 @@ for (const { name, variant, steps } of COSTLIEST) {
   });
 }
 
-const QUIZ_DRILLS = ['first-incident-v2', 'missing-row'];
-
-for (const drill of [...QUIZ_DRILLS, 'expired-keys', 'agent-v2', 'payments-v2']) {
-  test(`${drill} is passed by keyboard`, { tag: drill === 'payments-v2' ? '@gate' : [] }, async ({ page, opened }) => {
+for (const drill of ['first-incident-v2', 'missing-row', 'expired-keys', 'agent-v2', 'payments-v2']) {
+  test(`${drill} is passed by keyboard in the console`, { tag: drill === 'payments-v2' ? '@gate' : [] }, async ({ page, opened }) => {
     await opened(`${drill}-1`);
-    if (QUIZ_DRILLS.includes(drill)) await openConsole(page);
     await holdTime(page);
     const passed = page.evaluate(
       () => new Promise((resolve) => addEventListener('dlq-lab-level-passed', (event) => resolve((event as CustomEvent).detail))),
@@ -150,7 +147,6 @@ test('forward leads to the deploys until the cause is fixed, and the hint and th
 
 test('the stop limit is shown until it is met, and a complaint pauses the redrive', async ({ page, opened }) => {
   await opened('first-incident-v2-1');
-  await openConsole(page);
   await holdTime(page);
   await expect(page.locator('.brief')).toContainText(words.stopLimit(30));
   await expect(page.locator('.clock .limit')).toHaveText(words.stopWithin(30));
@@ -226,7 +222,6 @@ test('a redrive stays in view at every width and pauses at its first failure, an
 
 test('the groups and the evidence have headings', async ({ page, opened }) => {
   await opened('first-incident-v2-1');
-  await openConsole(page);
   await expect(page.locator('.drill h3')).toHaveText([words.table.title, words.panes.evidence]);
 });
 

@@ -1,16 +1,13 @@
 // The messaging patterns in the delivery lab, and their exercises.
 import type { Page } from '@playwright/test';
-import { words as exerciseWords } from '../../../web/src/exercises/patterns/words.en.ts';
 import { payments, receipts } from '../../../web/src/labs/patterns/stops/exactly-once/decisions.ts';
 import { outbox } from '../../../web/src/labs/patterns/stops/outbox/decisions.ts';
 import { upsert } from '../../../web/src/labs/patterns/stops/upsert/decisions.ts';
 import { words } from '../../../web/src/labs/patterns/words.en.ts';
 import { faults } from '../axe.ts';
 import { causeFailure, choose, expectOptions, openSimulator } from '../decision.ts';
-import { codeField } from '../exercise.ts';
 import { expect, openExperiment, speak, testOf, turnTo } from '../lab.ts';
 import { playToTakeaway } from '../solvers/guided.ts';
-import { windows } from '../stop-window.ts';
 import { stopTexts } from '../words.ts';
 
 const control = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
@@ -183,58 +180,4 @@ test('the forward button leads the rebalance from its failure to its fix, and a 
   await expect(outcome).toHaveText('3');
   await forward.click();
   await expect(outcome).toHaveText(fixed);
-});
-
-testOf('pattern-exercises')('an exercise needs the failure, then a safe design within its limit', async ({ page, opened }) => {
-  await opened('rebalance-batch');
-  const feedback = page.getByRole('status', { name: 'Exercise feedback' });
-  const commit = page.getByLabel(words.settings['offset-commit'], { exact: true });
-  const check = page.locator('[data-action=check]');
-  await expect(commit).toBeDisabled();
-  await expect(page.locator('.sequence li, .guarantees'), 'no run or verdict is given away').toHaveCount(0);
-  await expect(check).toHaveCount(0);
-  for (const name of ['step', 'step', 'rebalance']) await control(page, name).click();
-  await expect(feedback).toHaveText(exerciseWords.nowFix);
-
-  await commit.selectOption({ label: words.choices['each-record'] });
-  await page.getByLabel(words.settings.handler).selectOption({ label: words.choices['idempotent-handler'] });
-  await opened('rebalance-batch');
-  await check.click();
-  await expect(feedback).toContainText('it takes six commits');
-
-  await page.setViewportSize(windows.phone);
-  await expect(page.locator('[data-forward]'), 'the main button leads to the menus').toHaveAttribute('data-action', 'revise');
-  await control(page, 'revise').click();
-  await expect(commit).toBeFocused();
-  await expect(page.locator('.design')).toBeInViewport({ ratio: 0.99 });
-  await commit.selectOption({ label: words.choices['after-batch'] });
-  await check.click();
-  await expect(feedback).toContainText('Solved.');
-  await expect(codeField(page)).toHaveValue(/^dlq1\.rebalance-batch\./);
-});
-
-testOf('pattern-exercises')('the solved relay exercise shows its consumer skipping the duplicate', async ({ page, opened }) => {
-  await opened('outbox-relay');
-  await control(page, 'step').click();
-  const [frame, button] = await Promise.all(['.seq-transaction > i', '.seq-control button'].map((it) => page.locator(it).boundingBox()));
-  expect(button?.y, 'a crash comes after the commit').toBeGreaterThanOrEqual((frame?.y ?? Number.NaN) + (frame?.height ?? 0));
-  for (const name of ['step', 'step', 'crash']) await control(page, name).press('Enter');
-  await expect(page.locator('dlq-panel')).toBeFocused();
-  for (const choice of ['relay-publishes-first', 'stable-id', 'dedup'] as const)
-    await page.locator('select', { hasText: words.choices[choice] }).selectOption({ label: words.choices[choice] });
-  await control(page, 'check').click();
-  await expect(page.locator('.seq-step').last()).toContainText(diagram.known);
-  await expect(page.locator('.crash-points')).toHaveCount(0);
-});
-
-testOf('pattern-exercises')('on a phone, every check that a design fails is in view', async ({ page, opened }) => {
-  await page.setViewportSize(windows.phone);
-  await opened('outbox-relay');
-  for (const name of ['step', 'step', 'step', 'crash']) await control(page, name).press('Enter');
-  for (const choice of ['relay-publishes-first', 'relay-marks-first', 'publish-then-commit'] as const) {
-    await page.locator('select', { hasText: words.choices[choice] }).selectOption({ label: words.choices[choice] });
-    await control(page, 'check').click();
-    await expect(page.locator('.guarantees .changed').first()).toBeInViewport({ ratio: 1 });
-    for (const failing of await page.locator('.guarantees .failing').all()) await expect(failing).toBeInViewport({ ratio: 0.95 });
-  }
 });

@@ -14,7 +14,7 @@ import { built, type Elsewhere, expect, page as hostPage, siteFolder, test } fro
 import { codeField, forward, solveFirstContact } from '../exercise.ts';
 import { openGallery, skipPreviews, snippetOf } from '../gallery.ts';
 import { openLabMenu, whole } from '../lab.ts';
-import { answer, failQuiz, openConsole } from '../quiz-player.ts';
+import { answer, ensureConsole, failQuiz } from '../quiz-player.ts';
 
 const read = (file: string) => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
 const filesIn = (page: string) => /copy (`dlq-lab.js`.*?) from/.exec(read(page))?.[1]?.match(/(?<=`)[\w./-]+(?=`)/g) ?? [];
@@ -132,9 +132,9 @@ test('each drill on a page resumes the variant that was started after a failure'
   const [quiz, ...consoles] = drills.map((_, index) => page.locator('dlq-lab').nth(index)) as [Locator, ...Locator[]];
   const variants = async () => {
     // Only the console shows the variant's number.
-    await openConsole(quiz);
     const found = [];
     for (const lab of await page.locator('dlq-lab').all()) {
+      await ensureConsole(lab);
       for (const start of await lab.locator('[data-action=start]').all()) await start.press('Enter');
       await lab.locator('[data-action=more-options]').press('Enter');
       found.push(await lab.locator('.variant input').inputValue());

@@ -139,7 +139,8 @@ const SNAPSHOTS: Record<string, Row[]> = {
       title: 'resumes the unfinished pattern exercise',
       async check(page) {
         await open(page, 'pattern-exercises.html#outbox-relay');
-        await expect(page.getByRole('status', { name: levelsTexts.en.state })).toHaveText(patterns.nowFix);
+        await expect(page.locator('.goals .met')).toContainText(patterns.reproduces);
+        await expect(page.locator('[data-option=relay-marks-first]')).toBeVisible();
       },
     },
     {

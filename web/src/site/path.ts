@@ -77,13 +77,13 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'workflow', page: 'workflow', entries: ['timeout'], minutes: 3, decisions: ['workflow'] },
   ],
   project: [
-    { id: 'payments-v2', page: 'incident', entries: ['payments-v2'], minutes: 18 },
+    { id: 'payments-v2', page: 'incident', entries: ['payments-v2'], minutes: 11 },
     { id: 'end', page: 'learn', entries: ['end', 'missed'], minutes: 14 },
   ],
   bonus: [
-    { id: 'expired-keys', page: 'incident', entries: ['expired-keys'], minutes: 8 },
+    { id: 'expired-keys', page: 'incident', entries: ['expired-keys'], minutes: 5 },
     { id: 'agent-tool', page: 'code', entries: ['agent-tool'], minutes: 8 },
-    { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 8 },
+    { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 5 },
   ],
 };
 

@@ -1,7 +1,7 @@
 //! The incident drill: the learner is on call for a dead-letter queue, and each message's side effect is hidden.
 //!
 //! A [`Variant`] is a drill and a seed. A [`Run`] plays it one [`Action`] at a time, shows a [`Screen`] after each, and ends
-//! with a [`Debrief`]. Its link records each action as one or more [`Step`]s. The two drills of chapter 1 can also be
+//! with a [`Debrief`]. Its link records each action as one or more [`Step`]s. Each drill of version 2 can also be
 //! played as a [`Quiz`].
 //!
 //! ```
@@ -53,9 +53,11 @@ pub use play::run::Run;
 pub use play::step::{Effect, Step};
 pub use play::world::Place;
 pub use quiz::answer::QuizAnswer;
-pub use quiz::history::Quiz;
-pub use quiz::question::{QuizQuestion, Subject};
-pub use quiz::verdict::{Clue, Grade, QuizVerdict};
+pub use quiz::choice::Subject;
+pub use quiz::history::{Quiz, QuizHistory};
+pub use quiz::question::{FailedMessage, QuizQuestion};
+pub use quiz::totals::{Handover, HandoverReason, QuizTotals};
+pub use quiz::verdict::{Clue, Grade, Loss, QuizVerdict};
 pub use show::card::{Calls, CardAttempt, CardReport, Findings, GroupCard, PlannedWrite, WriteState};
 pub use show::channel::{Post, Topic};
 pub use show::console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};

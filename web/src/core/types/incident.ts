@@ -131,13 +131,21 @@ export type Claim = 'none' | 'safe_to_repeat';
 /** The fact on a card that decides its question. */
 export type Clue =
   | 'exception'
+  | 'no_deploy'
   | 'no_call'
   | 'no_reply'
+  | 'reply'
   | 'listed_done'
   | 'listed_not_done'
   | 'covered'
   | 'after_cutoff'
   | 'other_account'
+  | 'key_kept'
+  | 'key_expired'
+  | 'checkpoint'
+  | 'unwanted'
+  | 'deadline'
+  | 'second_error'
   | 'lookup';
 
 /** Another strategy's result on the same variant. */
@@ -318,6 +326,8 @@ export type DrillId =
 export type DrillView = {
   /** The run's current screen. */
   screen: Screen;
+  /** The same run as questions and answers, while it is played so. */
+  quiz: Quiz | null;
   /** Why the action was refused, if it was. */
   refusal: Refusal | null;
   /** The completion code of a run that passed and is not practice. */
@@ -342,6 +352,14 @@ export type Entry = {
   time: string;
   /** What happened. */
   event: TimelineEvent;
+};
+
+/** A message that failed again in its redrive. */
+export type FailedMessage = {
+  /** Its operation ID. */
+  operation_id: string;
+  /** The currency in its body. */
+  segment: string;
 };
 
 /** Where an attempt failed. */
@@ -511,6 +529,17 @@ export type GroupCard = {
 /** A filter on the messages in QUARANTINED and HELD. It has one digit per field, and 0 matches every value. */
 export type GroupKey = string;
 
+/** Messages that stay in the DLQ for one reason. */
+export type Handover = {
+  /** Why. */
+  reason: HandoverReason;
+  /** How many. */
+  messages: number;
+};
+
+/** Why a message stays in the DLQ. */
+export type HandoverReason = 'failed_again' | 'expired' | 'unknown' | 'unsent' | 'finished';
+
 /** One harmed operation, with the records that show the harm. */
 export type HarmExample = {
   /** The kind of harm: one of the first four variants of [`FindingKind`]. */
@@ -554,6 +583,9 @@ export type LookupOffer = {
   /** The operations that a lookup would ask about, and its minutes; none if it is done, or the service is down. */
   lookup: [number, number] | null;
 };
+
+/** Why a run cannot pass after an answer. */
+export type Loss = 'harm' | 'guess' | 'overdue' | 'expiry' | 'failed_again' | 'on_hold';
 
 /** One message of an operation tells its fate, and any others are extra copies. */
 export type MessageFate =
@@ -681,8 +713,6 @@ export type Query = {
   groups: Array<GroupKey>;
   /** Which selected message is open, from 0. */
   position: number;
-  /** Whether a quiz asks about its groups in an order that depends on the variant. */
-  is_shuffled: boolean;
 };
 
 /** A run as a list of questions. */
@@ -691,59 +721,107 @@ export type Quiz = {
   question: QuizQuestion | null;
   /** The latest answer. */
   verdict: QuizVerdict | null;
-  /** The minutes that the right answers take, once the incident is closed. */
+  /** Where the dead letters are. */
+  totals: QuizTotals;
+  /** The minutes that the right answers take, once the run has passed. */
   best_minutes: number | null;
 };
 
-/** An answer to a [`QuizQuestion`]. */
+/** An answer to a [`QuizQuestion`](crate::QuizQuestion). */
 export type QuizAnswer =
   | { type: 'start' }
   | { type: 'roll_back'; deploy: number }
+  | { type: 'deploy_fix' }
+  | { type: 'get_evidence' }
   | { type: 'redrive' }
+  | { type: 'canary' }
+  | { type: 'resume' }
+  | { type: 'restart' }
   | { type: 'archive' }
   | { type: 'look_up' }
-  | { type: 'redrive_part'; is_executed: boolean };
+  | { type: 'hold' }
+  | { type: 'redrive_part' }
+  | { type: 'fix_first' }
+  | { type: 'send_rest' };
 
 /** One question. */
 export type QuizQuestion = {
   /** What it is about. */
   subject: Subject;
   /** The rows of the table that it is about. */
-  groups: Array<GroupKey>;
-  /** Every row, in the order in which they will be asked about. */
+  groups: Array<Group>;
+  /** Every row without a decision, in the order in which they will be asked about. */
   piles: Array<GroupKey>;
-  /** What is known about `groups`. */
+  /** What is known about `groups`, or about the messages that a second bug has failed. */
   card: GroupCard;
+  /** One of those messages. */
+  failed_message: FailedMessage | null;
   /** The answers that can be given. */
   answers: Array<QuizAnswer>;
+  /** How many of its messages repeat another's operation ID. */
+  copies: number;
+  /** How many messages a canary has. */
+  canary: number;
   /** How long a lookup of the group would take. */
   lookup_minutes: number;
+  /** After another wrong rollback, a fix would be too late to stop the new failures in time. */
+  is_last_chance: boolean;
 };
 
-/** An answer and its result. The counts are of messages. */
+/** The last three add up to the first. */
+export type QuizTotals = {
+  /** Every message that reached the DLQ. */
+  dead_lettered: number;
+  /** Redriven and consumed. */
+  succeeded: number;
+  /** Removed for good. */
+  archived: number;
+  /** In QUARANTINED or HELD. */
+  in_dlq: number;
+  /** Those in the DLQ that no question is left for. */
+  handover: Array<Handover>;
+};
+
+/** An answer and its result. Harm is counted in operations, and the rest in messages. */
 export type QuizVerdict = {
   /** The question as it was asked. */
   question: QuizQuestion;
   /** The learner's answer. */
   answer: QuizAnswer;
-  /** How good it was. */
+  /** The answer that the evidence called for. */
+  right_answer: QuizAnswer;
+  /** How good the learner's was. */
   grade: Grade;
+  /** Set if it closed the incident without a pass. */
+  loss: Loss | null;
   /** What decided the question. */
   clue: Clue;
-  /** The right answer, if this one closed the incident. */
-  instead: QuizAnswer | null;
   /** How long it took. */
   minutes: number;
   /** Redriven and consumed, duplicates included. */
   succeeded: number;
+  /** Those of them whose idempotency key the provider recognized. */
+  deduplicated: number;
   /** Archived, lost work included. */
   archived: number;
+  /** Those of them whose operation was redriven in another message. */
+  copies: number;
+  /** Failed again on a second bug, in this redrive or the one that it continues. */
+  failed_again: number;
+  /** How many the canary would have cost, or did cost; none if there was no such failure, or no canary on offer. */
+  canary_cost: number | null;
+  /** Reached their TTL while their group was being redriven. */
+  expired: number;
   /** Took effect a second time. */
   duplicated: number;
   /** Archived without ever taking effect. */
   lost: number;
+  /** Ran although no longer wanted. */
+  unwanted: number;
   /** Healthy, and dead-lettered because of a wrong rollback. */
   broken: number;
+  /** While the evidence arrives: the rows after our database, and before the report. */
+  rows_before_report: Array<Group>;
   /** The `type` of each [`Action`](crate::Action) that it stands for. */
   actions: Array<string>;
 };
@@ -890,8 +968,6 @@ export type Screen = {
   selection: Selection | null;
   /** What is known about them. */
   card: GroupCard | null;
-  /** The same run as questions and answers, if it can be read so. */
-  quiz: Quiz | null;
   /** The rows of the table that its keys cover. The key of messages that arrived after a lookup also covers those that it answered. */
   selected_groups: Array<GroupKey>;
   /** When the open message failed in its redrive. Its error is then that redrive's. */
@@ -1028,7 +1104,7 @@ export type Status = 'pending' | 'cancelled' | 'done_by_support' | 'completed';
 export type Strategy = 'redrive_everything' | 'hold_everything' | 'reference';
 
 /** What a question is about. */
-export type Subject = 'start' | 'cause' | 'group' | 'part';
+export type Subject = 'start' | 'cause' | 'evidence' | 'group' | 'part' | 'second_failure';
 
 /** Dead-lettered operations by result. Each is counted once, in the first field that applies. */
 export type Tally = {

@@ -1,10 +1,11 @@
-// The messaging pattern exercises: reproduce a failure by hand, then choose a design in which no run fails.
+// The messaging pattern exercises: reproduce a failure by hand, then answer design questions until no run fails.
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import type { Named } from '../../core/level-files.ts';
 import type { GradeView } from '../../core/types/exercises.ts';
 import type { Goal, Grade, PatternExercise } from '../../core/types/pattern-exercises.ts';
+import type { Choice } from '../../core/types/patterns.ts';
 import { startOf } from '../../labs/patterns/links.ts';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
@@ -13,8 +14,7 @@ import { type Levels, LevelsElement, type Standing } from '../../ui/exercise/lev
 import { saveAttempt, savedAttempt } from '../../ui/exercise/saved-attempt.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import '../../labs/patterns/patterns-element.ts';
-import type { ExercisePhase } from '../../labs/patterns/exercise-phase.ts';
-import type { PatternsElement } from '../../labs/patterns/patterns-element.ts';
+import type { ExercisePhase, ExerciseState } from '../../labs/patterns/exercise/phase.ts';
 import { loadEngine, type PatternExercisesEngine, patternExercises } from './client.ts';
 import { storageKey } from './manifest.json';
 import { patternStories } from './texts.ts';
@@ -31,6 +31,8 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
   #start = { link: '' };
   /** The steps that reproduced the failure, and the design that is on screen. */
   #submission = { steps: '', said: '' };
+  /** The latest answer. */
+  #choice: Choice | undefined;
 
   protected async load(): Promise<Levels<PatternExercise>> {
     this.#engine = await loadEngine();
@@ -45,7 +47,7 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
     const restored = grade?.is_reproduced ? saved : undefined;
     this.#submission = { steps: restored?.steps ?? '', said: restored?.design ?? level.design };
     this.#start = { link: startOf(this.#submission.said) };
-    this.progress = !restored ? 'reproduce' : restored.isChecked ? 'checked' : 'fix';
+    this.progress = !restored ? 'reproduce' : restored.isChecked ? 'checked' : 'asking';
     this.grade = restored && grade;
   }
 
@@ -54,25 +56,41 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
     saveAttempt({ exercise, steps, design, isChecked: this.progress === 'checked' }, this.learner);
   }
 
+  /** Only the learner's own steps count. The later runs are the checker's. */
   #onLink(name: string, link: string): void {
-    const current = this.#engine.done(name, link);
+    const current = this.progress === 'reproduce' && this.#engine.done(name, link);
     if (!current) return;
-    if (this.progress === 'reproduce') {
-      this.#submission = current;
-      this.grade = this.#engine.grade(name, current);
-      if (this.grade.is_reproduced) this.progress = 'fix';
-    } else if (current.said !== this.#submission.said) {
-      this.#submission.said = current.said;
-      this.progress = 'fix';
-    }
+    this.#submission = current;
+    this.grade = this.#engine.grade(name, current);
+    if (this.grade.is_reproduced) this.progress = 'asking';
     this.#save(name);
   }
 
-  #check(name: string): void {
+  #onAnswer(name: string, choice: Choice, link: string, isLast: boolean): void {
+    this.#choice = choice;
+    this.#submission.said = this.#engine.done(name, link)?.said ?? this.#submission.said;
     this.grade = this.#engine.grade(name, this.#submission);
-    this.progress = 'checked';
+    this.progress = isLast || this.grade.passed ? 'checked' : 'answered';
     this.#save(name);
     if (this.grade.code) this.pass(name, this.grade.code);
+  }
+
+  /** The option that the grade's explanation is about. */
+  #faultyChoice({ distractors }: PatternExercise): Choice | undefined {
+    const [condition] = distractors.find(({ key }) => key === this.grade?.distractor)?.when ?? [];
+    return condition && 'uses' in condition ? (condition.uses as Choice) : undefined;
+  }
+
+  #stateOf({ name, level }: Named<PatternExercise>): ExerciseState {
+    return {
+      phase: this.progress,
+      faultyChoice: this.#faultyChoice(level),
+      onAsk: () => {
+        this.progress = 'asking';
+        this.#save(name);
+      },
+      onAnswer: (choice, link, isLast) => this.#onAnswer(name, choice, link, isLast),
+    };
   }
 
   #describe(goal: Goal): string {
@@ -85,32 +103,32 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
 
   protected standing({ name, level }: Named<PatternExercise>): Standing {
     const { grade, progress } = this;
-    const words = patternExercisesTexts[this.language];
     const isChecked = progress === 'checked';
     // A design's goals are met only once it has been checked.
     const goals = level.goal.map((goal, index) => (isChecked || 'reproduces' in goal) && (grade?.goals[index] ?? false));
+    // After a sound answer, the explanation is about what a later question has to fix.
+    const isSound = progress === 'answered' && this.#choice !== this.#faultyChoice(level);
     return {
-      grade: grade && { ...grade, goals, code: isChecked ? grade.code : null },
+      grade: grade && { ...grade, goals, passed: isChecked && grade.passed, code: isChecked ? grade.code : null },
       goals: level.goal.map((goal) => this.#describe(goal)),
       hasOwnReset: true,
-      judging: progress === 'fix' ? words.nowFix : undefined,
-      isUntried: !isChecked,
-      check: progress === 'reproduce' ? undefined : () => this.#check(name),
-      revise: isChecked ? () => this.renderRoot.querySelector<PatternsElement>('dlq-lab-patterns')?.focusDesign() : undefined,
+      due: progress === 'reproduce' ? undefined : '',
+      judging: isSound ? patternStories[this.language][name]?.wrong[grade?.distractor ?? ''] : undefined,
+      isUntried: progress === 'reproduce' || progress === 'asking',
       refusal: levelsTexts[this.language].notAllowed,
     };
   }
 
-  protected within({ name }: Named<PatternExercise>, dock: unknown): TemplateResult {
+  protected within(chosen: Named<PatternExercise>, dock: unknown): TemplateResult {
     return html`${keyed(
       this.machine,
       html`<dlq-lab-patterns
         .text=${this.text}
         .language=${this.language}
         .start=${this.#start}
-        .exercise=${this.progress}
+        .exercise=${this.#stateOf(chosen)}
         .compact=${this.compact}
-        @dlq-lab-link=${({ detail }: CustomEvent<{ link: string }>) => this.#onLink(name, detail.link)}
+        @dlq-lab-link=${({ detail }: CustomEvent<{ link: string }>) => this.#onLink(chosen.name, detail.link)}
       >${dock}</dlq-lab-patterns>`,
     )}`;
   }

@@ -7,7 +7,6 @@ export const words = {
   keeps: 'Fix the design: no run fails',
   maxOffsetCommits: (limit: number) => `At most ${limit} offset commits`,
   maxStoredIds: (limit: string) => `At most ${limit} stored IDs after a year`,
-  nowFix: 'Reproduced. Now change the design, then check it against every run.',
 };
 
 export type PatternExercisesText = Shape<typeof words>;

@@ -6,5 +6,4 @@ export const words: PatternExercisesText = {
   keeps: 'แก้การออกแบบจนถูกต้องทุกกรณี',
   maxOffsetCommits: (limit) => `commit offset ไม่เกิน ${limit} ครั้ง`,
   maxStoredIds: (limit) => `ครบหนึ่งปีเก็บ ID ไม่เกิน ${limit}`,
-  nowFix: 'จำลองปัญหาได้แล้ว ต่อไปให้แก้การออกแบบ แล้วตรวจกับทุกกรณี',
 };

@@ -23,7 +23,12 @@ export class DrillRun {
     return this.#core.act(action, query) as DrillView;
   }
 
-  /** Answers the next question of the screen's quiz. */
+  /** Reads the run as answers to questions. The view has a quiz if answers can lead to this run, until the next action. */
+  readAnswers(isShuffled: boolean, query: Partial<Query> = {}): DrillView {
+    return this.#core.readAnswers(isShuffled, query) as DrillView;
+  }
+
+  /** Answers the next question of the view's quiz. */
   answer(answer: QuizAnswer, query: Partial<Query> = {}): DrillView {
     return this.#core.answer(answer, query) as DrillView;
   }

@@ -8,11 +8,13 @@ import { debriefTexts } from './debrief/words.en.ts';
 export interface Ending {
   debrief: Debrief;
   controls: Controls;
-  /** The console's links under the buttons. */
+  /** The links under the buttons. */
   others: LabAction[];
   /** The takeaway. */
   lesson: unknown;
   completionCode: unknown;
+  /** Nothing until the learner opens it. */
+  fullDebrief: unknown;
 }
 
 /** What the lab can do from a closed incident. */

@@ -1,7 +1,7 @@
 // Keeps the focus and the scroll positions useful when the drill replaces a control, switches panes or ends.
 import type { LitElement, ReactiveController } from 'lit';
 import { layoutOf } from '../../ui/shell/stop-layout.ts';
-import type { Pane } from './context.ts';
+import type { Pane } from './console/context.ts';
 
 const REFOCUS = '[data-refocus]';
 

@@ -8,14 +8,13 @@ import { resolveAddress, variantName } from './address.ts';
 import { Attempts } from './attempts.ts';
 import { type DrillRun, IncidentEngine } from './client.ts';
 import { groupAtAlert, remainingGroups } from './complaint.ts';
+import type { ConsoleContext, Redrive } from './console/context.ts';
 import { complaints } from './console/redrive-offer.ts';
-import type { DrillContext, Redrive } from './context.ts';
 
 const INITIAL_QUERY: Query = {
   split: { provider: true, database: true, segment: false, repeat: false },
   groups: [],
   position: 0,
-  is_shuffled: false,
 };
 
 /** The links that a debrief offers into its own run. */
@@ -94,7 +93,8 @@ export class Session {
     this.#groupsAtAlert.clear();
     this.look(INITIAL_QUERY, []);
     if (!this.view) return undefined;
-    if (this.view.screen.quiz && this.#attempts.hasEndedAnother(this.view.screen)) this.look({ is_shuffled: true });
+    const isShuffled = this.#attempts.hasEndedAnother(this.view.screen);
+    this.#show(INITIAL_QUERY, [], () => run.readAnswers(isShuffled, INITIAL_QUERY));
     this.#isOwn = (isReplay && this.#isOwn) || isOwnRun(this.view.screen, this.#learner);
     this.#attempts.recordOpened(this.view.screen);
     this.#saveReplay(this.view.screen);
@@ -132,7 +132,7 @@ export class Session {
     if (this.view) this.#save(this.view.screen);
   }
 
-  latestComplaint(screen: Screen): ReturnType<DrillContext['latestComplaint']> {
+  latestComplaint(screen: Screen): ReturnType<ConsoleContext['latestComplaint']> {
     const complaint = complaints(screen).at(-1)?.topic;
     if (complaint?.type !== 'complaint') return undefined;
     const { harm, operation_id } = complaint;

@@ -116,7 +116,7 @@ export const words = {
     canary: (count: number) => `Send a new canary (${count})`,
     selectForCanary: 'Send a [#canary:canary] to test it: choose the group, then Redrive.',
     showEvidence: 'Recheck the evidence',
-    afterComplaint: 'Find what you missed before you send more of this group.',
+    afterComplaint: (group: string) => `Find what you missed before you send more ${group.toLowerCase()}.`,
     otherFailures: 'Others had another error: find out why.',
     afterFailure: 'Find out why it failed before you send more.',
   },

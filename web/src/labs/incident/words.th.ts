@@ -80,7 +80,7 @@ export const words: IncidentWords = {
     cancelled: 'ลูกค้ายกเลิกแล้ว',
     'refund.pay cancelled': 'ลูกค้าถอนคำขอคืนเงินแล้ว',
     'issue_refund cancelled': 'ลูกค้าถอนคำขอคืนเงินแล้ว',
-    done_by_support: 'ทีม support ทำให้แล้ว',
+    done_by_support: 'เจ้าหน้าที่ทำให้แล้ว',
     completed: 'เสร็จแล้ว',
   },
   brief: {
@@ -132,7 +132,7 @@ export const words: IncidentWords = {
     canary: (count) => `ส่ง canary ใหม่ (${count})`,
     selectForCanary: 'ส่งชุดทดลอง ([#canary:canary]) เพื่อทดสอบ: เลือกกลุ่ม แล้วกด “Redrive…”',
     showEvidence: 'ตรวจหลักฐานอีกครั้ง',
-    afterComplaint: 'หาให้พบว่าพลาดตรงไหน ก่อนจะส่งกลุ่มนี้ต่อ',
+    afterComplaint: (group) => `หาว่าพลาดตรงไหน ก่อนส่งกลุ่ม${group}ต่อ`,
     otherFailures: 'ยังมีบางข้อความที่เป็น error อื่น ให้หาสาเหตุก่อน',
     afterFailure: 'หาสาเหตุก่อน แล้วค่อยส่งที่เหลือ',
   },
@@ -343,7 +343,7 @@ export const words: IncidentWords = {
   terms: 'คำศัพท์',
   rules: {
     title: 'เกณฑ์ผ่าน',
-    stillWanted: 'ก่อน redrive ต้องตรวจว่างานยังต้องทำอยู่',
+    stillWanted: 'ก่อน redrive ให้เช็กว่าลูกค้ายกเลิก หรือมีคนทำให้แล้วหรือยัง',
     items: [
       'ไม่มีงานซ้ำ ไม่มีงานสูญหาย และไม่ทำงานที่ไม่ต้องการแล้ว',
       'redrive หรือ archive ตามหลักฐานที่หามาได้เท่านั้น เดาถูกก็ไม่ผ่าน',

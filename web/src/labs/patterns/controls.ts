@@ -4,7 +4,7 @@ import type { Screen } from '../../core/types/patterns.ts';
 import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
 import { bolt } from '../../ui/signs.ts';
 import type { Text } from '../../ui/text/en.ts';
-import type { ExercisePhase } from './exercise-phase.ts';
+import type { ExercisePhase } from './exercise/phase.ts';
 import { BEFORE_REBALANCE, FIXED_REBALANCE } from './links.ts';
 import { counterexampleOf, isBroken } from './run.ts';
 import type { PatternsText } from './words.en.ts';

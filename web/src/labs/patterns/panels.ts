@@ -2,7 +2,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { Cost, Growth, GuaranteeView, LineView, Screen } from '../../core/types/patterns.ts';
-import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { bolt } from '../../ui/signs.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { PatternsText } from './words.en.ts';
@@ -20,18 +19,17 @@ function line({ operation, code, is_next, executions, faults_before }: LineView,
 export const program = ({ lines }: Screen, words: PatternsText): TemplateResult =>
   html`<ol class="program" aria-label=${words.program}>${lines.map((it) => line(it, words))}</ol>`;
 
-/** Without `open`, the design is shown but cannot be changed. */
-export const design = ({ settings }: Screen, open: ((link: string) => void) | undefined, words: PatternsText): TemplateResult =>
+export const design = ({ settings }: Screen, open: (link: string) => void, words: PatternsText): TemplateResult =>
   html`<div class="design" role="group" aria-label=${words.design}>
     ${settings.map(
       ({ name, choices }) => html`<label for=${name}>${words.settings[name]}</label>
-        <select id=${name} ?disabled=${!open} @change=${(event: Event) => open?.((event.target as HTMLSelectElement).value)}>
+        <select id=${name} @change=${(event: Event) => open((event.target as HTMLSelectElement).value)}>
           ${choices.map((it) => html`<option value=${it.link} .selected=${live(it.is_selected)}>${words.choices[it.name]}</option>`)}
         </select>`,
     )}
   </div>`;
 
-function guarantee(view: GuaranteeView, isCheck: boolean, show: (link: string) => void, words: PatternsText): TemplateResult {
+function guarantee(view: GuaranteeView, show: (link: string) => void, words: PatternsText): TemplateResult {
   const { counterexample } = view;
   const name = words.guarantees[view.guarantee].name;
   const verdict = !counterexample
@@ -39,13 +37,11 @@ function guarantee(view: GuaranteeView, isCheck: boolean, show: (link: string) =
     : view.is_broken
       ? html`<span class="changed">✕ ${words.broken}</span>`
       : html`<button aria-describedby=${view.guarantee} @click=${() => show(counterexample)}>${words.canFail}</button>`;
-  const fails = Boolean(counterexample);
-  return html`<li class=${fails ? 'failing' : nothing} ${keepInView(isCheck && fails)}><span id=${view.guarantee}>${name}</span> ${verdict}</li>`;
+  return html`<li><span id=${view.guarantee}>${name}</span> ${verdict}</li>`;
 }
 
-/** `isCheck`: they answer an exercise's Check, so those that fail stay in view. */
-export const guarantees = (screen: Screen, isCheck: boolean, show: (link: string) => void, words: PatternsText): TemplateResult =>
-  html`<ul class="guarantees" aria-label=${words.checks}>${screen.guarantees.map((it) => guarantee(it, isCheck, show, words))}</ul>`;
+export const guarantees = (screen: Screen, show: (link: string) => void, words: PatternsText): TemplateResult =>
+  html`<ul class="guarantees" aria-label=${words.checks}>${screen.guarantees.map((it) => guarantee(it, show, words))}</ul>`;
 
 function growthTable(growth: Growth, language: Language, words: PatternsText): TemplateResult {
   const count = new Intl.NumberFormat(language, { notation: 'compact', compactDisplay: 'long' });

@@ -48,6 +48,11 @@ export abstract class PatternsRun implements LabView {
     return patternsTexts[this.lab.language];
   }
 
+  /** Whether the picture offers a crash. */
+  protected get takesFaults(): boolean {
+    return true;
+  }
+
   #rows(): SequenceRow<Actor>[] {
     return rowsOf(this.run, this.words.diagram, this.lab.text, false);
   }
@@ -102,7 +107,7 @@ export abstract class PatternsRun implements LabView {
       this.commands.act(action);
       lab.focusControls();
     };
-    const control = (count: number): unknown => count === screen.log.length && crashButton(screen, crash, lab.text);
+    const control = (count: number): unknown => this.takesFaults && count === screen.log.length && crashButton(screen, crash, lab.text);
     return picture({ run, rows: this.#rows(), player, words, text: lab.text }, { kind, caption, isAboutPayments: true, control });
   }
 }

@@ -78,7 +78,7 @@ export class PatternsSimulator extends PatternsRun {
   #editor(): TemplateResult {
     const { screen, words, play } = this;
     return html`<section class="card editor" aria-label=${words.changeDesign}>
-      <div class="side">${design(screen, this.choose, words)} ${commitCost(screen.cost, words)} ${guarantees(screen, false, play, words)}</div>
+      <div class="side">${design(screen, this.choose, words)} ${commitCost(screen.cost, words)} ${guarantees(screen, play, words)}</div>
       <div class="side">${program(screen, words)} <button @click=${() => play(screen.start)}>${words.stepThrough}</button></div>
     </section>`;
   }

@@ -29,7 +29,10 @@ const own = css`
   [data-mode='experiment'] {
     --reserved: 3.25rem;
   }
-  .card.side {
+  .exercise > .side {
+    gap: var(--space-2);
+  }
+  .side > .card {
     padding-block: 0.3rem;
   }
   .editor {
@@ -99,10 +102,10 @@ const own = css`
       clip-path: inset(50%);
     }
   }
-  .design select:enabled {
+  .design select {
     border-color: var(--hand);
   }
-  .guarantees li {
+  :is(.guarantees, .design-answers) li {
     display: flex;
     gap: 0.6rem;
     align-items: center;
@@ -110,8 +113,16 @@ const own = css`
     min-height: 46px;
     border-block-start: 1px solid var(--line);
   }
-  .guarantees li > :last-child {
+  :is(.guarantees, .design-answers) li > :last-child {
     flex: none;
+  }
+  .side > .card > ul > li:first-child {
+    border: 0;
+  }
+  .design-answers button {
+    color: var(--hand);
+    background: none;
+    border: 0;
   }
   .growth table {
     width: 100%;
@@ -142,29 +153,20 @@ const own = css`
     .exercise {
       grid-template-columns: minmax(0, 1fr);
     }
-    /* For the design's menus. */
-    [data-mode='exercise'] {
-      --reserved: 10rem;
+    .exercise > .side {
+      display: contents;
     }
-    .exercise:is(.fix, .checked) > .side {
+    /* The table of guarantees is above its run. */
+    .exercise .checks {
       order: -2;
-    }
-    /* The picture scrolls to the run's end, and the design to change stays in view. */
-    @container picture (height >= 24rem) {
-      .exercise.fix > .side {
-        position: sticky;
-        top: calc(-1 * var(--space-1));
-        z-index: 2;
+      & li {
+        min-height: 1.75rem;
       }
     }
-    /* What fails is next to its run. */
-    .exercise.checked .guarantees {
-      display: grid;
-      & .failing {
-        order: 1;
-      }
+    .exercise.checked [data-mode='exercise'] {
+      --reserved: 7rem;
     }
-    .exercise:is(.fix, .checked) .program {
+    .exercise:not(.reproduce) .steps {
       display: none;
     }
   }

@@ -10,7 +10,6 @@ use crate::play::action::{DURATIONS, Durations, count};
 use crate::play::group::{GroupKey, Split};
 use crate::play::run::Run;
 use crate::play::world::Place;
-use crate::quiz::history::Quiz;
 use crate::show::card::GroupCard;
 use crate::show::channel::Post;
 use crate::show::console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};
@@ -135,8 +134,6 @@ pub struct Screen {
     pub selection: Option<Selection>,
     /// What is known about them.
     pub card: Option<GroupCard>,
-    /// The same run as questions and answers, if it can be read so.
-    pub quiz: Option<Quiz>,
     /// The rows of the table that its keys cover. The key of messages that arrived after a lookup also covers those that it answered.
     pub(crate) selected_groups: Vec<GroupKey>,
     /// When the open message failed in its redrive. Its error is then that redrive's.
@@ -218,7 +215,6 @@ impl Run {
                 .and_then(|it| console.redrive_failed_at(&selected, it.position)),
             selection,
             card: console.card(&selected, position),
-            quiz: self.quiz(query.is_shuffled),
             rest_source: console.rest_source(&groups, query.split),
             unanswered: console.unanswered(&groups, &selected),
             groups,

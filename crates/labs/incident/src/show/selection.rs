@@ -26,8 +26,6 @@ pub struct Query {
     pub groups: Vec<GroupKey>,
     /// Which selected message is open, from 0.
     pub position: u32,
-    /// Whether a quiz asks about its groups in an order that depends on the variant.
-    pub is_shuffled: bool,
 }
 
 /// How many selected messages one gate refuses.

@@ -37,7 +37,7 @@ impl Random {
         let mut keys: Vec<GroupKey> = console.groups(split).iter().map(|group| group.key).collect();
         keys.push(GroupKey::ALL);
         let groups = (0..=self.below(2)).map(|_| self.pick(&keys)).collect();
-        Query { split, groups, position: self.below(40), is_shuffled: false }
+        Query { split, groups, position: self.below(40) }
     }
 
     fn decision(&mut self, run: &Run, groups: Vec<GroupKey>) -> Action {

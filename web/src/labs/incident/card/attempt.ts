@@ -1,4 +1,5 @@
 // A group's failed attempt in the sequence picture, with the lines of the log that it is drawn from.
+
 import { html, type TemplateResult } from 'lit';
 import type { CardAttempt, Clue, PlannedWrite } from '../../../core/types/incident.ts';
 import { sequenceDiagram } from '../../../ui/picture/sequence/diagram.ts';
@@ -46,11 +47,12 @@ function writeStep({ tool, state }: PlannedWrite, { language }: DrillContext): S
 
 /** The line that shows a clue: the call, or else the error that came in its place. */
 function isClueLine(line: string, { error }: CardAttempt, clue: Clue | undefined): boolean {
+  if (clue === 'reply') return line.startsWith('<-');
   if (clue === 'no_reply' || clue === 'other_account') return line.startsWith('->');
-  return (clue === 'no_call' || clue === 'exception') && line === error;
+  return (clue === 'no_call' || clue === 'exception' || clue === 'no_deploy') && line.endsWith(error);
 }
 
-export function attemptPicture(attempt: CardAttempt, messageType: string, context: DrillContext): TemplateResult {
+export function attemptPicture(attempt: CardAttempt, messageType: string, context: DrillContext, clue?: Clue): TemplateResult {
   const { screen, words, language, text } = context;
   const job = jobOf(messageType);
   const isAgent = hasTranscripts(screen);
@@ -59,7 +61,7 @@ export function attemptPicture(attempt: CardAttempt, messageType: string, contex
     { id: 'provider', name: words.providers[job].name, icon: 'bank', face: providerDrawing(job, 40) },
   ];
   const rows = attempt.writes.length > 0 ? attempt.writes.map((it) => writeStep(it, context)) : callSteps(attempt, messageType, context);
-  return html`<div class="attempt" data-failure=${attempt.failure}>${sequenceDiagram({ title: cardTexts[language].attempt, actors, rows }, text)}</div>`;
+  return html`<div class="attempt ${clue === 'checkpoint' ? 'marked' : ''}" data-failure=${attempt.failure}>${sequenceDiagram({ title: cardTexts[language].attempt, actors, rows }, text)}</div>`;
 }
 
 export function logExcerpt(attempt: CardAttempt, title: unknown, clue?: Clue): TemplateResult {

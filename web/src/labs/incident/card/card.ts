@@ -1,4 +1,5 @@
 // A group's card: the attempt, the report and the other facts. It says what the sources say, and draws no conclusion.
+
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Clue, Findings, GroupCard } from '../../../core/types/incident.ts';
 import type { DrillContext } from '../context.ts';
@@ -58,7 +59,7 @@ export function groupCard(card: GroupCard, context: DrillContext, extras: CardEx
   const words = cardTexts[context.language];
   const found = lookup && fact('lookup', lookupTitle ?? words.lookup, html`<b>${describeFindings(lookup, words)}</b>`, clue === 'lookup');
   return html`<div class="group-card">
-    ${attempt ? attemptPicture(attempt, message_type, context) : nothing}
+    ${attempt ? attemptPicture(attempt, message_type, context, clue) : nothing}
     <div class="sources">
       ${attempt ? logExcerpt(attempt, logTitle ?? html`<span class="source">${words.log}</span>`, clue) : nothing}${callFact}${reportPart(card, extras, context)}
     </div>

@@ -17,8 +17,14 @@ const card = css`
       color: inherit;
       background: color-mix(in srgb, var(--coin) 45%, var(--card));
       border-radius: 3px;
+      /* Inside its own line, because the lines of a log have no room between them. */
+      box-shadow: inset 0 -2px var(--aside);
+      box-decoration-break: clone;
+    }
+    & .attempt.marked {
+      border-radius: var(--radius-small);
       outline: 2px solid var(--aside);
-      outline-offset: 1px;
+      outline-offset: -1px;
     }
     & .sources {
       display: grid;

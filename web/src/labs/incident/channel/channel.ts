@@ -3,9 +3,9 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import type { Post, Screen } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
+import type { ConsoleContext } from '../console/context.ts';
 import { runningRedrive } from '../console/playback.ts';
 import { complaints, redriveOffer } from '../console/redrive-offer.ts';
-import type { DrillContext } from '../context.ts';
 import { minutesAgo } from '../time-of-day.ts';
 import { describePost } from './post.ts';
 import { channelTexts } from './words.en.ts';
@@ -35,7 +35,7 @@ function postLine({ time, topic }: Post, { queue }: Screen, language: Language):
 }
 
 /** It is shown while it is news. A complaint that is still unanswered comes before any later post. */
-export function currentPost(context: DrillContext): Post | undefined {
+export function currentPost(context: ConsoleContext): Post | undefined {
   const { screen, view } = context;
   const offer = redriveOffer(screen);
   const isAboutComplaint = offer === 'complaint' || (offer === 'stop' && !screen.progress?.failed);
@@ -47,7 +47,7 @@ export function currentPost(context: DrillContext): Post | undefined {
 }
 
 /** A post that gives way to another notice is still announced. */
-export function latestPost(context: DrillContext, isVisible = true): TemplateResult {
+export function latestPost(context: ConsoleContext, isVisible = true): TemplateResult {
   const { screen, language } = context;
   const post = currentPost(context);
   return html`<div class="latest-post ${isVisible ? '' : 'unseen'}" role="log" aria-label=${channelTexts[language].title}>${post ? keyed(screen.channel.indexOf(post), postLine(post, screen, language)) : nothing}</div>`;

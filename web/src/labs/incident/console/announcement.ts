@@ -1,9 +1,9 @@
 // What the result line says about the latest action.
 import type { Action, Entry, Mistake, Refusal } from '../../../core/types/incident.ts';
 import type { Announcement } from '../../../ui/answer.ts';
-import type { DrillContext } from '../context.ts';
 import { describeCause, describeDecision } from '../debrief/causes.ts';
 import { describeEvent } from '../debrief/timeline.ts';
+import type { ConsoleContext } from './context.ts';
 import { hasNewComplaint, redriveOffer } from './redrive-offer.ts';
 
 /** What happened last. It is put into words when it is shown, so it follows a change of language. */
@@ -19,13 +19,13 @@ const STATEMENTS: Entry['event']['type'][] = ['approved', 'stated_safe_to_repeat
 const SPLITS: Entry['event']['type'][] = ['report_received', 'database_read', 'looked_up'];
 export const DEPLOYS: Action['type'][] = ['roll_back', 'undo_rollback', 'deploy_fix'];
 
-function describeNewFailures({ screen: { new_failures }, words: { result } }: DrillContext): string[] {
+function describeNewFailures({ screen: { new_failures }, words: { result } }: ConsoleContext): string[] {
   return new_failures.length > 0
     ? new_failures.map(({ error, per_minute }) => result.newFailures(error, per_minute))
     : [result.noNewFailures];
 }
 
-function describeAction(action: Action, entries: Entry[], context: DrillContext): string[] {
+function describeAction(action: Action, entries: Entry[], context: ConsoleContext): string[] {
   const { screen, language, words } = context;
   const { result } = words;
   const sentences = entries.filter(({ event }) => !STATEMENTS.includes(event.type)).map(({ event }) => describeEvent(event, language));
@@ -41,7 +41,7 @@ function describeAction(action: Action, entries: Entry[], context: DrillContext)
   return sentences;
 }
 
-export function announcement(outcome: Outcome, isPlaying: boolean, context: DrillContext): Announcement {
+export function announcement(outcome: Outcome, isPlaying: boolean, context: ConsoleContext): Announcement {
   const { screen, words } = context;
   const { progress } = screen;
   if (outcome.type === 'explained') return { code: '', words: outcome.reason, tone: 'held' };
@@ -73,7 +73,7 @@ const SELF_EVIDENT: Action['type'][] = ['read_logs', 'read_deploys'];
 const SPLITTING: Action['type'][] = ['read_database', 'request_report'];
 
 /** Whether to show the result as well as announce it. While a redrive runs, only a warning is shown. */
-export function needsWords(outcome: Outcome, { tone }: Announcement, { screen, view, hasColumn }: DrillContext): boolean {
+export function needsWords(outcome: Outcome, { tone }: Announcement, { screen, view, hasColumn }: ConsoleContext): boolean {
   if (screen.progress?.is_running) return tone === 'held';
   if (!view.isResultNew || outcome.type === 'opened') return false;
   if (outcome.type !== 'acted') return true;

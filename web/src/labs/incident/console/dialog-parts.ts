@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Action, ArchiveReason, Claim, HoldCause, LookupOffer } from '../../../core/types/incident.ts';
 import { segments } from '../../../ui/shell/segments.ts';
-import type { DialogName, DrillContext } from '../context.ts';
+import type { ConsoleContext, DialogName } from './context.ts';
 
 export const decisionDialogStyles = css`
   dialog.decide {
@@ -217,11 +217,11 @@ export function lookupButton(
   name: string,
   label: string,
   { groups, lookup }: LookupOffer,
-  { words }: DrillContext,
+  { words }: ConsoleContext,
 ): Alternative | undefined {
   return lookup ? { name, label: `${label} (${words.lookUp.cost(...lookup)})`, action: { type: 'look_up', groups } } : undefined;
 }
 
 /** Says that a rate above the provider's limit has failed, once one has. */
-export const failedRateNote = ({ screen: { failed_rate, provider }, words }: DrillContext): unknown =>
+export const failedRateNote = ({ screen: { failed_rate, provider }, words }: ConsoleContext): unknown =>
   failed_rate ? html`<p class="caution failed-rate">${words.redrive.failedRate(failed_rate, provider.rate_limit)}</p>` : nothing;

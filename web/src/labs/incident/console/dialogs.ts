@@ -3,14 +3,14 @@ import { html, nothing } from 'lit';
 import type { ArchiveReason, Group, Selection } from '../../../core/types/incident.ts';
 import { close } from '../../../ui/dialog.ts';
 import { fold } from '../../../ui/fold.ts';
-import { type DialogName, type DrillContext, hasKnownHarm, isLastDecision, selectedGroups } from '../context.ts';
 import { describeGroup } from '../group-text.ts';
+import { type ConsoleContext, type DialogName, hasKnownHarm, isLastDecision, selectedGroups } from './context.ts';
 import { type Alternative, type DialogContent, type DialogState, lookupButton, question } from './dialog-parts.ts';
 import { dialogWarning, onHoldAfterHolding, onHoldAfterTaking } from './holds.ts';
 import { redriveDialog } from './redrive-dialog.ts';
 import { sendRestDialog } from './send-rest-dialog.ts';
 
-function hold({ groups, quarantined }: Selection, { choices, choose }: DialogState, context: DrillContext): DialogContent {
+function hold({ groups, quarantined }: Selection, { choices, choose }: DialogState, context: ConsoleContext): DialogContent {
   const { screen, words } = context;
   // The course teaches to hold and then reconcile, but the last hold can close the incident before that.
   const firstOffer = isLastDecision(screen)
@@ -27,7 +27,7 @@ function hold({ groups, quarantined }: Selection, { choices, choose }: DialogSta
   };
 }
 
-function archive(selection: Selection, { choices, choose }: DialogState, { screen, words }: DrillContext): DialogContent {
+function archive(selection: Selection, { choices, choose }: DialogState, { screen, words }: ConsoleContext): DialogContent {
   const reasons = choices.archive ?? [];
   const toggle = (reason: ArchiveReason, isChecked: boolean) =>
     choose({ archive: isChecked ? [...reasons, reason] : reasons.filter((other) => other !== reason) });
@@ -42,14 +42,14 @@ function archive(selection: Selection, { choices, choose }: DialogState, { scree
 }
 
 /** On a narrow screen, several groups are folded, so that the questions fit. */
-function groupList(groups: Group[], context: DrillContext): unknown {
+function groupList(groups: Group[], context: ConsoleContext): unknown {
   const list = html`<ul class="selection">
     ${groups.map((group) => html`<li><b>${group.messages} ×</b> ${describeGroup(group, context)}</li>`)}
   </ul>`;
   return context.isNarrow && groups.length > 1 ? fold(context.words.table.selected(groups.length), list) : list;
 }
 
-function content(state: DialogState, context: DrillContext): DialogContent | undefined {
+function content(state: DialogState, context: ConsoleContext): DialogContent | undefined {
   const { screen, words } = context;
   const { selection } = screen;
   const { name } = state;
@@ -72,14 +72,14 @@ function content(state: DialogState, context: DrillContext): DialogContent | und
 }
 
 /** Opens the evidence of the messages that a dialog has warned of. In Hold's dialog, those are the selected ones. */
-function showHeld(name: DialogName, { screen, query, look, goTo }: DrillContext): void {
+function showHeld(name: DialogName, { screen, query, look, goTo }: ConsoleContext): void {
   const held = screen.groups.filter(({ on_hold }) => on_hold > 0).map(({ key }) => key);
   const others = held.filter((key) => !query.groups.includes(key));
   if (name !== 'hold') look({ groups: (others.length > 0 ? others : held).slice(0, 1), position: 0 }, []);
   goTo('evidence');
 }
 
-export function decisionDialog(state: DialogState, context: DrillContext): unknown {
+export function decisionDialog(state: DialogState, context: ConsoleContext): unknown {
   const shown = content(state, context);
   if (!shown) return nothing;
   const { title, body, confirm, action, note, isUnadvised, alternatives = [], onHold, firstOffer } = shown;

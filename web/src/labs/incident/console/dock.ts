@@ -7,7 +7,8 @@ import { dock } from '../../../ui/shell/dock.ts';
 import { renamedRegion } from '../../../ui/shell/renamed.ts';
 import { spoken } from '../../../ui/shell/spoken.ts';
 import { latestPost, postStyles } from '../channel/channel.ts';
-import { type DrillContext, hasKnownHarm, isFullDrill, isUntouched } from '../context.ts';
+import { isFullDrill, isUntouched } from '../context.ts';
+import { type ConsoleContext, hasKnownHarm } from './context.ts';
 import { brief, goalStyles, showsBrief } from './goals.ts';
 import { decisionStyles, decisions, offersDecisions } from './group-actions.ts';
 import { holdWarningStyles, standingWarning } from './holds.ts';
@@ -150,7 +151,7 @@ const button = ({ name, label, subject, run, isPrimary }: DrillAction, isForward
   html`<button data-action=${name} class=${(isPrimary ?? isForward) ? 'primary' : ''} ?data-forward=${isForward} ?data-refocus=${isRefocused} @click=${run}>${label}${subject ? html` <small>${subject}</small>` : nothing}</button>`;
 
 /** Stop is last whether or not there is a warning. */
-function playback(context: DrillContext): TemplateResult {
+function playback(context: ConsoleContext): TemplateResult {
   const { nextMinute, play, stop } = playbackActions(context);
   const isWarned = redriveOffer(context.screen) === 'stop';
   return html`<div class="drill-row playback" role="group" aria-label=${context.words.progress.title}>
@@ -159,7 +160,7 @@ function playback(context: DrillContext): TemplateResult {
 }
 
 /** On a narrow screen, Stop's place and focus go to the button that switches panes. */
-function mainRow(context: DrillContext): TemplateResult {
+function mainRow(context: ConsoleContext): TemplateResult {
   const { screen, view, isNarrow, hasColumn, words, goTo, toggleHint } = context;
   if (showsBrief(context) && !hasColumn)
     return html`<div class="drill-row">${button({ name: 'start', label: words.brief.start, run: () => goTo('groups') }, true)}</div>`;
@@ -183,7 +184,7 @@ export interface DockView {
   share: Control | undefined;
 }
 
-export function drillDock(context: DrillContext, { result, isResultShown, count, share }: DockView): unknown {
+export function drillDock(context: ConsoleContext, { result, isResultShown, count, share }: DockView): unknown {
   const { screen, hasColumn, isNarrow, isEmbedded, text, words } = context;
   const isBrief = showsBrief(context);
   const sentence = isBrief ? '' : taskLine(context);

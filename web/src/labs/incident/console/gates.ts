@@ -5,7 +5,7 @@ import type { Gate } from '../../../core/view.ts';
 import { signs } from '../../../ui/gate-signs.ts';
 import { gateNumber } from '../../../ui/picture/gate-number.ts';
 import { icon } from '../../../ui/shell/icon.ts';
-import type { DrillContext } from '../context.ts';
+import type { ConsoleContext } from './context.ts';
 
 export const gateStyles = css`
   .decide summary {
@@ -58,7 +58,7 @@ const MARKS = {
 export function gateList(
   { gates, quarantined, is_approved }: Selection,
   claim: keyof typeof MARKS,
-  { text, words }: DrillContext,
+  { text, words }: ConsoleContext,
 ): TemplateResult {
   const notes: Partial<Record<Gate, string>> = words.gates.notes;
   const assumed: Partial<Record<Gate, keyof typeof MARKS>> = { approval: is_approved ? 'passes' : 'pending', known_effect: claim };

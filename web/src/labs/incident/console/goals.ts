@@ -2,7 +2,8 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { glossaryTexts, type Term } from '../../../ui/glossary/words.en.ts';
 import { withCast, withoutMarks } from '../../../ui/picture/cast.ts';
-import { type DrillContext, isUntouched, keyHours } from '../context.ts';
+import { isUntouched, keyHours } from '../context.ts';
+import type { ConsoleContext } from './context.ts';
 
 export const goalStyles = css`
   .brief,
@@ -32,18 +33,18 @@ export const goalStyles = css`
 const TERMS: Term[] = ['dlq', 'effect', 'redrive', 'gate', 'hold', 'archive', 'canary', 'ttl', 'operationId', 'deployRollback', 'incident'];
 
 /** It leaves with the first press. A resumed drill has none. */
-export const showsBrief = ({ screen, view }: DrillContext): boolean => !view.hasStarted && isUntouched(screen);
+export const showsBrief = ({ screen, view }: ConsoleContext): boolean => !view.hasStarted && isUntouched(screen);
 
-function ruleList({ screen, words }: DrillContext, items: readonly string[]): TemplateResult {
+function ruleList({ screen, words }: ConsoleContext, items: readonly string[]): TemplateResult {
   const { stop_within, may_be_unwanted } = screen.brief;
   const rules = [stop_within && words.stopLimit(stop_within), ...items, may_be_unwanted && words.rules.stillWanted];
   return html`<ul>${rules.filter(Boolean).map((rule) => html`<li>${withCast(String(rule))}</li>`)}</ul>`;
 }
 
-const practiceRule = ({ screen, words, selfStudy }: DrillContext): unknown =>
+const practiceRule = ({ screen, words, selfStudy }: ConsoleContext): unknown =>
   screen.is_practice && !selfStudy ? html`<p class="note">${words.practiceRule}</p>` : nothing;
 
-export function brief(context: DrillContext): TemplateResult {
+export function brief(context: ConsoleContext): TemplateResult {
   const { screen, words, selfStudy } = context;
   const grading = screen.is_practice ? words.practiceRule : words.brief.mark;
   return html`<section class="brief" aria-label=${words.task} tabindex="-1">
@@ -53,7 +54,7 @@ export function brief(context: DrillContext): TemplateResult {
   </section>`;
 }
 
-export function goals(context: DrillContext): TemplateResult {
+export function goals(context: ConsoleContext): TemplateResult {
   const { screen, words, language } = context;
   const own: Term[] = screen.brief.can_resume ? ['checkpoint'] : keyHours(screen) ? ['idempotencyKey'] : [];
   const entry = (term: Term) => html`<dt lang="en">${glossaryTexts.en[term].name}</dt><dd>${glossaryTexts[language][term].definition}</dd>`;

@@ -2,8 +2,8 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { Group } from '../../../core/types/incident.ts';
-import { type DrillContext, redrivenGroups } from '../context.ts';
 import { describeGroup } from '../group-text.ts';
+import { type ConsoleContext, redrivenGroups } from './context.ts';
 import { runningRedrive } from './playback.ts';
 
 export const decisionStyles = css`
@@ -35,11 +35,11 @@ export const decisionStyles = css`
 `;
 
 /** They appear once the learner has something to go on. A running redrive allows none. */
-export const offersDecisions = (context: DrillContext): boolean =>
+export const offersDecisions = (context: ConsoleContext): boolean =>
   (context.screen.has_logs || context.view.hasOpenedGroup) && !runningRedrive(context);
 
 /** When a redrive ends, a late press of its controls must send nothing: their places and the focus go to buttons that only open a dialog. */
-export function decisions({ screen: { selection }, isNarrow, words, act, openDialog, explain }: DrillContext): TemplateResult {
+export function decisions({ screen: { selection }, isNarrow, words, act, openDialog, explain }: ConsoleContext): TemplateResult {
   const isEnabled = Boolean(selection?.quarantined);
   const ifEnabled = (run: () => void) => () => (isEnabled ? run() : explain(words.refusals.nothing_selected));
   const decision = (name: 'redrive' | 'hold' | 'archive') =>
@@ -54,7 +54,7 @@ export function decisions({ screen: { selection }, isNarrow, words, act, openDia
 }
 
 /** The decisions where a narrow screen has them: beside the groups that they apply to. */
-export function selectionDecisions(context: DrillContext): unknown {
+export function selectionDecisions(context: ConsoleContext): unknown {
   const { screen, checked, words } = context;
   if (!screen.selection?.quarantined || !offersDecisions(context)) return nothing;
   return html`<div class="selection-decisions">
@@ -63,7 +63,7 @@ export function selectionDecisions(context: DrillContext): unknown {
 }
 
 /** Adds a group to the selection or removes it, and makes it the open one. A HELD group can only be read. */
-export function groupCheckbox(group: Group, context: DrillContext): unknown {
+export function groupCheckbox(group: Group, context: ConsoleContext): unknown {
   const { checked, view, look } = context;
   const { key } = group;
   if (!view.isSelecting || group.has_failed_again || runningRedrive(context)) return nothing;
@@ -75,20 +75,20 @@ export function groupCheckbox(group: Group, context: DrillContext): unknown {
 }
 
 /** Selecting starts with the open group. */
-export function toggleSelecting({ screen, query, view, look, setView }: DrillContext): void {
+export function toggleSelecting({ screen, query, view, look, setView }: ConsoleContext): void {
   const open = screen.groups.filter(({ key, has_failed_again }) => !has_failed_again && query.groups.includes(key));
   setView({ isSelecting: !view.isSelecting, hasOpenedGroup: true });
   look({}, view.isSelecting ? [] : open.map(({ key }) => key));
 }
 
 /** Selects the groups that a new canary is drawn from. */
-export function selectRedriven(context: DrillContext): void {
+export function selectRedriven(context: ConsoleContext): void {
   const keys = redrivenGroups(context).map(({ key }) => key);
   if (keys.length > 1) context.setView({ isSelecting: true });
   context.look({ groups: keys.slice(0, 1), position: 0 }, keys.length > 1 ? keys : []);
 }
 
-export function selectionTools(context: DrillContext): unknown {
+export function selectionTools(context: ConsoleContext): unknown {
   const { screen, checked, view, words, look } = context;
   if (!view.isSelecting || screen.debrief || runningRedrive(context)) return nothing;
   const keys = screen.groups.filter(({ undecided }) => undecided > 0).map(({ key }) => key);

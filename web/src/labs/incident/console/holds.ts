@@ -1,7 +1,7 @@
 // The warning that an incident can close itself with messages on hold. It depends only on what the learner can see.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Group, Screen } from '../../../core/types/incident.ts';
-import { type DialogName, type DrillContext, isLastDecision } from '../context.ts';
+import { type ConsoleContext, type DialogName, isLastDecision } from './context.ts';
 
 export const holdWarningStyles = css`
   .hold-warning {
@@ -39,7 +39,7 @@ const warning = (count: string, ending: string, button: unknown = nothing): Temp
   html`<div class="hold-warning" role="note"><span><b>${count}</b>${ending}</span>${button}</div>`;
 
 /** For a dialog whose action leaves `count` messages on hold. */
-export function dialogWarning(count: number, name: DialogName, context: DrillContext, button: TemplateResult): TemplateResult {
+export function dialogWarning(count: number, name: DialogName, context: ConsoleContext, button: TemplateResult): TemplateResult {
   const { holds } = context.words;
   const sendsNothing = name === 'hold' || name === 'archive';
   const ending = sendsNothing && isLastDecision(context.screen) ? holds.canCloseAtOnce : holds.canClose;
@@ -47,7 +47,7 @@ export function dialogWarning(count: number, name: DialogName, context: DrillCon
 }
 
 /** Stays beside the controls while nothing is undecided, except the `sent` messages that one of them sends without a dialog. */
-export function standingWarning(context: DrillContext, sent = 0): unknown {
+export function standingWarning(context: ConsoleContext, sent = 0): unknown {
   const { screen, words } = context;
   const count = onHold(screen);
   return count > 0 && screen.undecided <= sent ? warning(words.holds.are(count), words.holds.canClose) : nothing;

@@ -1,7 +1,7 @@
 // The row of small links that leads to everything that is not the next step.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { LabAction } from '../../../ui/shell/control-bar.ts';
-import { type DrillContext, hasKnownHarm } from '../context.ts';
+import { type ConsoleContext, hasKnownHarm } from './context.ts';
 import { runningRedrive } from './playback.ts';
 
 export const linkStyles = css`
@@ -27,13 +27,13 @@ export const links = (actions: LabAction[]): TemplateResult =>
   html`<div class="links">${actions.map(({ name, label, run }) => html`<button class="link" data-action=${name} @click=${run}>${label}</button>`)}</div>`;
 
 /** While a redrive runs, stopping it comes first. */
-export function closeFailedLink(context: DrillContext): unknown {
+export function closeFailedLink(context: ConsoleContext): unknown {
   const { screen, words, openDialog } = context;
   if (!hasKnownHarm(screen) || runningRedrive(context)) return nothing;
   return html`<button class="link close-failed" data-action="close-failed" aria-haspopup="dialog" @click=${() => openDialog('close')}>${words.close.failed}</button>`;
 }
 
-export const incidentLinks = ({ screen, words, act, openDialog }: DrillContext): TemplateResult =>
+export const incidentLinks = ({ screen, words, act, openDialog }: ConsoleContext): TemplateResult =>
   links([
     { name: 'goals', label: words.goals, run: () => openDialog('goals') },
     { name: 'wait', label: words.wait(screen.durations.wait), run: () => act({ type: 'wait' }) },

@@ -1,12 +1,12 @@
 // A running redrive, and its controls.
 import type { Progress } from '../../../core/types/incident.ts';
 import type { LabAction } from '../../../ui/shell/control-bar.ts';
-import type { DrillContext } from '../context.ts';
+import type { ConsoleContext } from './context.ts';
 
-export const runningRedrive = ({ screen: { progress } }: DrillContext): Progress | undefined =>
+export const runningRedrive = ({ screen: { progress } }: ConsoleContext): Progress | undefined =>
   progress?.is_running ? progress : undefined;
 
-export function playbackActions({ autoplay, text, words, act }: DrillContext): Record<'nextMinute' | 'play' | 'stop', LabAction> {
+export function playbackActions({ autoplay, text, words, act }: ConsoleContext): Record<'nextMinute' | 'play' | 'stop', LabAction> {
   const step = () => {
     autoplay.pause();
     act({ type: 'tick' });

@@ -1,13 +1,14 @@
 // The Redrive dialog: the learner's claims, the gates, and the pace of the redrive.
 import { html, nothing } from 'lit';
 import type { Claim, Selection } from '../../../core/types/incident.ts';
-import { type DrillContext, keyHours, needsDatabase, selectedGroups } from '../context.ts';
+import { keyHours } from '../context.ts';
+import { type ConsoleContext, needsDatabase, selectedGroups } from './context.ts';
 import { type DialogContent, type DialogState, failedRateNote, question, setting } from './dialog-parts.ts';
 import { gateList } from './gates.ts';
 import { onHoldAfterTaking } from './holds.ts';
 import { cautiousRate } from './redrive-offer.ts';
 
-function claims({ choose }: DialogState, { screen, words: { redrive: text } }: DrillContext): unknown[] {
+function claims({ choose }: DialogState, { screen, words: { redrive: text } }: ConsoleContext): unknown[] {
   const { can_resume } = screen.brief;
   const hours = keyHours(screen);
   const answers = {
@@ -22,7 +23,7 @@ function claims({ choose }: DialogState, { screen, words: { redrive: text } }: D
   ];
 }
 
-export function redriveDialog(selection: Selection, state: DialogState, context: DrillContext): DialogContent {
+export function redriveDialog(selection: Selection, state: DialogState, context: ConsoleContext): DialogContent {
   const { screen, words } = context;
   const { choices, choose } = state;
   const { groups, eligible, canary, quarantined } = selection;

@@ -1,16 +1,16 @@
 // The dialog after a canary: what the provider has said of the rest, and the ways to find out more. It advises none of them.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Group } from '../../../core/types/incident.ts';
-import type { DrillContext } from '../context.ts';
 import { describeGroup, providerAnswer } from '../group-text.ts';
+import type { ConsoleContext } from './context.ts';
 import { type DialogContent, type DialogState, failedRateNote, lookupButton, setting } from './dialog-parts.ts';
 import { onHold } from './holds.ts';
 import { isWaitDue } from './redrive-offer.ts';
 
-const groupItem = (group: Group, context: DrillContext): TemplateResult =>
+const groupItem = (group: Group, context: ConsoleContext): TemplateResult =>
   html`<li><b>${group.messages} ×</b> ${describeGroup(group, context, 'provider')} <b class="answer">${providerAnswer(group, context)}</b></li>`;
 
-export function sendRestDialog({ choices, choose }: DialogState, context: DrillContext): DialogContent | undefined {
+export function sendRestDialog({ choices, choose }: DialogState, context: ConsoleContext): DialogContent | undefined {
   const { screen, words } = context;
   const { rest, rest_source, progress } = screen;
   if (!rest || !rest_source || !progress) return undefined;

@@ -5,13 +5,14 @@ import { checkbox } from '../../../ui/controls.ts';
 import { close } from '../../../ui/dialog.ts';
 import { plainDigits } from '../../../ui/shell/typed-number.ts';
 import { allPosts } from '../channel/channel.ts';
-import { type DrillContext, type EvidenceName, hasTranscripts, isFullDrill, type SheetName } from '../context.ts';
+import { hasTranscripts, isFullDrill } from '../context.ts';
 import { describeEvent } from '../debrief/timeline.ts';
 import { deploysPanel } from '../evidence/deploys-panel.ts';
 import { logsPanel } from '../evidence/logs-panel.ts';
 import { messagePanel } from '../evidence/message-panel.ts';
 import { databasePanel, providerRowsPanel } from '../evidence/rows-panel.ts';
 import { evidenceTexts } from '../evidence/words.en.ts';
+import type { ConsoleContext, EvidenceName, SheetName } from './context.ts';
 import { goals } from './goals.ts';
 import { toggleSelecting } from './group-actions.ts';
 import { runningRedrive } from './playback.ts';
@@ -51,7 +52,7 @@ export const sheetStyles = css`
   }
 `;
 
-function variantField({ screen, words, open }: DrillContext): TemplateResult {
+function variantField({ screen, words, open }: ConsoleContext): TemplateResult {
   const openVariant = (event: Event): void => {
     const field = event.target as HTMLInputElement;
     const number = plainDigits(field.value);
@@ -63,12 +64,12 @@ function variantField({ screen, words, open }: DrillContext): TemplateResult {
   return html`<label class="variant">${words.variant} <input inputmode="numeric" autocomplete="off" .value=${live(String(screen.variant))} @change=${openVariant} /></label>`;
 }
 
-const grouping = ({ screen, query: { split }, words: { table }, look }: DrillContext): TemplateResult[] => [
+const grouping = ({ screen, query: { split }, words: { table }, look }: ConsoleContext): TemplateResult[] => [
   checkbox(table.bySegment(screen.segment_field), split.segment, (segment) => look({ split: { ...split, segment } })),
   checkbox(table.byRepeat, split.repeat, (repeat) => look({ split: { ...split, repeat } })),
 ];
 
-function more(context: DrillContext): TemplateResult {
+function more(context: ConsoleContext): TemplateResult {
   const { screen, language, view, words, openDialog, explain } = context;
   const isRunning = Boolean(runningRedrive(context));
   const leave = (run: () => void) => (event: Event) => {
@@ -90,13 +91,13 @@ function more(context: DrillContext): TemplateResult {
 
 const GROUP_PANELS = { message: messagePanel, log: logsPanel, rows: providerRowsPanel, database: databasePanel };
 
-function evidence(name: EvidenceName, context: DrillContext): unknown {
+function evidence(name: EvidenceName, context: ConsoleContext): unknown {
   if (name === 'deploys') return deploysPanel(context);
   const { selection } = context.evidence;
   return selection && GROUP_PANELS[name](selection, context);
 }
 
-function titleAndContent(name: SheetName, context: DrillContext): [string, TemplateResult] {
+function titleAndContent(name: SheetName, context: ConsoleContext): [string, TemplateResult] {
   if (name === 'goals') return [context.words.goals, goals(context)];
   if (name === 'more') return [context.words.more, more(context)];
   const words = evidenceTexts[context.language];
@@ -106,7 +107,7 @@ function titleAndContent(name: SheetName, context: DrillContext): [string, Templ
 
 export const isSheet = (name: string): name is SheetName => name in GROUP_PANELS || ['deploys', 'goals', 'more'].includes(name);
 
-export function sheet(name: SheetName, onClose: () => void, context: DrillContext): TemplateResult {
+export function sheet(name: SheetName, onClose: () => void, context: ConsoleContext): TemplateResult {
   const [title, content] = titleAndContent(name, context);
   return html`<dialog class="decide sheet" aria-labelledby="decide-title" tabindex="-1" @close=${onClose}>
     <header>

@@ -1,6 +1,6 @@
 // The incident's clock, with the time limits that are still open and a running redrive's progress.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { DrillContext } from '../context.ts';
+import type { ConsoleContext } from './context.ts';
 import { hasOpenFailure } from './failed-redrive.ts';
 import { runningRedrive } from './playback.ts';
 
@@ -37,7 +37,7 @@ export const statusStyles = css`
   }
 `;
 
-function limits({ screen: { brief, stopped_after, elapsed, deadline }, words }: DrillContext): string[] {
+function limits({ screen: { brief, stopped_after, elapsed, deadline }, words }: ConsoleContext): string[] {
   const limit = stopped_after === null ? brief.stop_within : null;
   return [
     ...(limit === null ? [] : [elapsed > limit ? words.overdue(limit) : words.stopWithin(limit - elapsed)]),
@@ -46,7 +46,7 @@ function limits({ screen: { brief, stopped_after, elapsed, deadline }, words }: 
 }
 
 /** It is announced only while paused, because a minute is shorter than its sentence. */
-function progress(context: DrillContext): unknown {
+function progress(context: ConsoleContext): unknown {
   const running = runningRedrive(context);
   if (!running) return nothing;
   const { sent, total, failed, latency_ms } = running;
@@ -55,7 +55,7 @@ function progress(context: DrillContext): unknown {
     <span>${latency_ms === null ? nothing : words.latency(latency_ms)}</span>`;
 }
 
-export function clock(context: DrillContext): TemplateResult {
+export function clock(context: ConsoleContext): TemplateResult {
   const { screen, words } = context;
   const isCalm = !runningRedrive(context) && !hasOpenFailure(screen) && screen.new_failures_per_minute === 0;
   const hasStopped = Boolean(screen.stopped_after) && isCalm;

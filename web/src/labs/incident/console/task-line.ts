@@ -1,18 +1,9 @@
 // The learner's next step: the question, which is never answered for them, and the forward button between redrives.
 import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import { cardTexts } from '../card/words.en.ts';
-import {
-  type DrillContext,
-  hasTimedOut,
-  hasTranscripts,
-  isFullDrill,
-  isUntouched,
-  keyHours,
-  needsDatabase,
-  redrivenGroups,
-  showsCard,
-} from '../context.ts';
-import { nameGroups } from '../group-text.ts';
+import { hasTranscripts, isFullDrill, isUntouched, keyHours } from '../context.ts';
+import { nameGroups, typeText } from '../group-text.ts';
+import { type ConsoleContext, hasTimedOut, needsDatabase, redrivenGroups, showsCard } from './context.ts';
 import { errorWarning, hasOpenFailure, hasUnreadFailure, rateWarning } from './failed-redrive.ts';
 import { selectRedriven } from './group-actions.ts';
 import { runningRedrive } from './playback.ts';
@@ -37,10 +28,10 @@ export interface NextStep {
 }
 
 /** A full drill asks only on request, except whether the work is still wanted, which no short drill has practiced. */
-const isAsked = ({ screen, view }: DrillContext): boolean =>
+const isAsked = ({ screen, view }: ConsoleContext): boolean =>
   !isFullDrill(screen) || view.isHintShown || (screen.task === 'read_database' && needsDatabase(screen));
 
-function question(context: DrillContext): string {
+function question(context: ConsoleContext): string {
   const { screen, words } = context;
   const { drill, task } = screen;
   if (!isAsked(context)) return '';
@@ -53,7 +44,7 @@ function question(context: DrillContext): string {
 }
 
 /** The full drill's hint for the groups that have no row in the provider's report. */
-export function rowQuestions({ screen, view: { isHintShown }, words }: DrillContext): string {
+export function rowQuestions({ screen, view: { isHintShown }, words }: ConsoleContext): string {
   const { task, brief, groups } = screen;
   const hasMissingRows = groups.some(({ provider, undecided }) => provider === 'no_row' && undecided > 0);
   if (!isFullDrill(screen) || !isHintShown || !hasMissingRows || (task !== 'decide' && task !== 'meet_deadline')) return '';
@@ -62,7 +53,7 @@ export function rowQuestions({ screen, view: { isHintShown }, words }: DrillCont
 }
 
 /** Offers only what takes no judgment. Whom to ask, what to roll back and what to redrive are the learner's answers. */
-export function nextStep(context: DrillContext): NextStep {
+export function nextStep(context: ConsoleContext): NextStep {
   const { screen, query, lastRedrive, words, act, look, goTo, openDialog } = context;
   const { rest, task, durations } = screen;
   const labels = words.forward;
@@ -97,8 +88,10 @@ export function nextStep(context: DrillContext): NextStep {
   const complaint = afterRedrive === 'complaint' ? context.latestComplaint() : undefined;
   const harmed = complaint?.groups.find((key) => keys.includes(key)) ?? complaint?.groups[0];
   if (complaint && harmed) {
-    if (showsCard(context) && complaint.groups.some((key) => query.groups.includes(key))) return ask(labels.afterComplaint);
-    return offer('show-evidence', labels.showEvidence, () => showCard(harmed), labels.afterComplaint);
+    const kind = screen.groups.find(({ key }) => key === harmed)?.kind ?? 0;
+    const warning = labels.afterComplaint(typeText(screen.types[kind] ?? '', context));
+    if (showsCard(context) && complaint.groups.some((key) => query.groups.includes(key))) return ask(warning);
+    return offer('show-evidence', labels.showEvidence, () => showCard(harmed), warning);
   }
   if ((afterRedrive === 'canary' || hasUntestedFix(screen)) && task !== 'remediate') {
     // A group that has split since has no lane that the button could name.
@@ -147,13 +140,13 @@ export function nextStep(context: DrillContext): NextStep {
 }
 
 /** One sentence for each part of the console, when it first appears. The Redrive dialog introduces canaries and rates. */
-export function introduction({ screen, words }: DrillContext): string {
+export function introduction({ screen, words }: ConsoleContext): string {
   if (isUntouched(screen)) return words.join([words.introductions.groups, words.introductions.clock]);
   return screen.timeline.at(-1)?.event.type === 'logs_read' ? words.introductions.hold : '';
 }
 
 /** The dock's one question. */
-export function taskLine(context: DrillContext): string {
+export function taskLine(context: ConsoleContext): string {
   const { screen, autoplay, words } = context;
   const rate = rateWarning(context);
   if (runningRedrive(context)) {

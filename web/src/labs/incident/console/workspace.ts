@@ -3,11 +3,12 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Announcement } from '../../../ui/answer.ts';
 import { icon } from '../../../ui/shell/icon.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
-import { consoleCard } from '../card/console-card.ts';
 import { currentPost, latestPost } from '../channel/channel.ts';
-import { type DrillContext, isFullDrill, isUntouched } from '../context.ts';
+import { isFullDrill, isUntouched } from '../context.ts';
 import { groupSummary } from '../group-text.ts';
 import { scene } from '../scene/scene.ts';
+import { consoleCard } from './card.ts';
+import type { ConsoleContext } from './context.ts';
 import { brief, showsBrief } from './goals.ts';
 import { groupCheckbox, selectionDecisions } from './group-actions.ts';
 import { closeFailedLink, incidentLinks } from './links.ts';
@@ -18,7 +19,7 @@ import { introduction, nextStep, rowQuestions } from './task-line.ts';
 const CHEVRONS = { previous: 'M15 5l-7 7 7 7', next: 'M9 5l7 7-7 7' };
 
 /** Stands in for the open group's lane, and steps to the other groups. */
-function openGroup(context: DrillContext): unknown {
+function openGroup(context: ConsoleContext): unknown {
   const { screen, query, words, look, goTo } = context;
   const { groups } = screen;
   const index = groups.findIndex(({ key }) => query.groups.includes(key));
@@ -37,7 +38,7 @@ function openGroup(context: DrillContext): unknown {
   </div>`;
 }
 
-function evidenceCard(context: DrillContext): TemplateResult {
+function evidenceCard(context: ConsoleContext): TemplateResult {
   const { screen, view, isNarrow, hasColumn, words } = context;
   const { forward, due } = nextStep(context);
   const isDeciding = isNarrow && (view.hasOpenedGroup || (!forward && !due));
@@ -49,7 +50,7 @@ function evidenceCard(context: DrillContext): TemplateResult {
 }
 
 /** The result or the hint, unless a post comes first. The dock announces the result, so this copy is only for the eye. */
-function notice(context: DrillContext, result: Announcement | undefined): TemplateResult | undefined {
+function notice(context: ConsoleContext, result: Announcement | undefined): TemplateResult | undefined {
   const news = context.view.hasNewPost || runningRedrive(context) ? currentPost(context) : undefined;
   if (news?.topic.type === 'complaint') return undefined;
   if (result) return html`<p class="result ${result.tone}" aria-hidden="true">${result.words}</p>`;
@@ -58,12 +59,12 @@ function notice(context: DrillContext, result: Announcement | undefined): Templa
 }
 
 /** What the story column would show, one notice at a time. */
-function notes(context: DrillContext, result: Announcement | undefined): TemplateResult {
+function notes(context: ConsoleContext, result: Announcement | undefined): TemplateResult {
   const shown = notice(context, result);
   return html`${latestPost(context, !shown)}${shown}${closeFailedLink(context)}${context.isEmbedded ? nothing : incidentLinks(context)}`;
 }
 
-export function workspace(context: DrillContext, result: Announcement | undefined): TemplateResult {
+export function workspace(context: ConsoleContext, result: Announcement | undefined): TemplateResult {
   const { screen, view, isNarrow, hasColumn, words } = context;
   const panes = () => html`${!isNarrow || view.pane === 'groups' ? scene(context, clock(context)) : clock(context)}
     ${!isNarrow || view.pane === 'evidence' ? evidenceCard(context) : nothing}${hasColumn ? nothing : notes(context, result)}`;

@@ -5,7 +5,7 @@ import { variantName } from '../address.ts';
 import { eventTexts } from './events/words.en.ts';
 import { describeImprovements } from './remarks.ts';
 import { describeEvent } from './timeline.ts';
-import { criteriaOf, headline } from './verdict.ts';
+import { criteriaOf, headline, leftInDlq } from './verdict.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
 
 const outcomes = ['recovered', 'duplicated', 'unwanted', 'lost', 'archived', 'held'] as const;
@@ -56,7 +56,9 @@ export function incidentNote(screen: Screen, debrief: Debrief, language: Languag
     isRemarked ? `**${title}**` : `**${debrief.is_passed ? text.passed : text.notPassed}:** ${title}`,
     screen.is_practice ? words.practice : '',
     `## ${words.result}`,
+    words.countsOperations,
     table.map(row).join('\n'),
+    words.messages(screen.counts.succeeded, screen.counts.archived, leftInDlq(screen)),
     deduplicated > 0 ? text.deduplicated(deduplicated) : '',
     list(criteriaOf(screen, debrief, text).map(({ isMet, name, counts }) => `[${isMet ? 'x' : ' '}] ${name}: ${counts}`)),
     ...(remarks.length > 0 ? [`## ${text.conduct.title}`, list(remarks)] : []),

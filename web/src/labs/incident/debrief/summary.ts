@@ -5,6 +5,7 @@ import type { Debrief, Destination, FateResult, MessageRow } from '../../../core
 import type { Announcement } from '../../../ui/answer.ts';
 import { withCast } from '../../../ui/picture/cast.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
+import type { ConsoleContext } from '../console/context.ts';
 import { linkStyles } from '../console/links.ts';
 import type { DrillContext } from '../context.ts';
 import { typeName } from '../group-text.ts';
@@ -218,7 +219,7 @@ function underFailure(context: DrillContext, debrief: Debrief): TemplateResult {
   return html`${parts ? html`<p class="under-verdict breakdown">${parts}</p>` : nothing}${overlooked(context)}`;
 }
 
-export function verdictScene(context: DrillContext, debrief: Debrief): TemplateResult {
+export function verdictScene(context: ConsoleContext, debrief: Debrief): TemplateResult {
   const text = headline(context.screen, debrief, debriefTexts[context.language]);
   const kinds = { passed: debrief.is_passed, unfinished: leftInDlq(context.screen) > 0 };
   const under = debrief.is_passed ? underPass(context, debrief) : underFailure(context, debrief);

@@ -486,6 +486,9 @@ export const words = {
     heading: (queue: string, variant: string) => `Incident note: ${queue} DLQ (drill ${variant})`,
     practice: 'This was a practice run.',
     result: 'Result',
+    countsOperations: 'The table counts operations. Messages with the same operation ID count once.',
+    messages: (succeeded: number, archived: number, left: number) =>
+      `Counted in messages, as in the debrief: ${succeeded} succeeded, ${archived} archived, and ${left} left in the DLQ.`,
     decisions: 'Decisions',
     followUp: 'Follow-up',
     outcomes: {

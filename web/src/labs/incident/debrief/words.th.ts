@@ -116,7 +116,8 @@ export const words: DebriefText = {
     },
     'missing-row': {
       rule: 'ไม่พบในรายงาน อาจแปลว่ารายงานมีข้อมูลไม่ครบ',
-      reason: 'เมื่อเทียบกับรายงาน ([#reconciliation:กระทบยอด]) ให้ดูก่อนว่ารายงานมีข้อมูลถึงกี่โมง และของบัญชีไหน\nถ้าอยู่นอกนั้น ให้เช็กสถานะทีละรายการ',
+      reason:
+        'เมื่อเทียบกับรายงาน ([#reconciliation:กระทบยอด]) ให้ดูก่อนว่ารายงานมีข้อมูลถึงกี่โมง และของบัญชีไหน\nถ้ารายงานไม่ครอบคลุมเวลาหรือบัญชีนั้น ให้ถามธนาคารทีละรายการ',
     },
     'expired-keys': {
       rule: '[#idempotencyKey:idempotency key] หมดอายุได้',
@@ -130,8 +131,7 @@ export const words: DebriefText = {
     },
     'payments-v2': {
       rule: 'หยุดปัญหา กระทบยอด ([#reconciliation:reconcile]) แล้วจึง [#redrive:redrive]',
-      reason:
-        'หยุดไม่ให้ล้มเหลวเพิ่มก่อน แล้ว [#redrive:redrive] (เริ่มจาก [#canary:canary]) เฉพาะงานที่หลักฐานยืนยันว่ายังต้องทำ โดยงานนั้นต้องยังไม่เกิดผล หรือไม่ก็ต้องส่งซ้ำได้อย่างปลอดภัย',
+      reason: '1. หยุด error ใหม่ก่อน\n2. เช็กว่าลูกค้ายังต้องการ และส่งใหม่แล้วจะไม่ซ้ำ\n3. ค่อย [#redrive:redrive] โดยเริ่มจากชุดเล็ก ([#canary:canary])\n',
     },
   },
   bonus: 'บทเสริม: ฝึกเรื่อง key หมดอายุ',
@@ -448,6 +448,9 @@ export const words: DebriefText = {
     heading: (queue, variant) => `บันทึก incident: DLQ ของ ${queue} (แบบฝึกซ้อม ${variant})`,
     practice: 'รอบนี้เป็นรอบฝึก',
     result: 'ผลลัพธ์',
+    countsOperations: 'ตารางนี้นับเป็นงาน (operation) โดยข้อความที่มี operation ID เดียวกันนับเป็นงานเดียว',
+    messages: (succeeded, archived, left) =>
+      `ถ้านับเป็นข้อความแบบในหน้าสรุปผล: ประมวลผลแล้ว ${succeeded} ข้อความ ส่วน archive มี ${archived} ข้อความ และค้างใน DLQ อีก ${left} ข้อความ`,
     decisions: 'การตัดสินใจ',
     timeline: 'ลำดับเหตุการณ์',
     remaining: 'ยังอยู่ใน DLQ',

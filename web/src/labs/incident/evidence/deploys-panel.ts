@@ -1,12 +1,12 @@
 // The deploy list, with the controls to roll back, undo a rollback or deploy a fix.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Deploy } from '../../../core/types/incident.ts';
+import type { ConsoleContext } from '../console/context.ts';
 import { needsUndo } from '../console/rollbacks.ts';
-import type { DrillContext } from '../context.ts';
 import { actionButton } from './parts.ts';
 import { evidenceTexts } from './words.en.ts';
 
-function deployItem(context: DrillContext, deploy: Deploy, index: number): TemplateResult {
+function deployItem(context: ConsoleContext, deploy: Deploy, index: number): TemplateResult {
   const [words, id] = [evidenceTexts[context.language].deploys, `deploy-${index}`];
   const { durations, brief } = context.screen;
   const button = actionButton(context, {
@@ -26,7 +26,7 @@ function deployItem(context: DrillContext, deploy: Deploy, index: number): Templ
 }
 
 /** The fix for a second bug, which has to name what fails. Undefined unless the core asks for one. */
-export function namedFix(context: DrillContext): TemplateResult | undefined {
+export function namedFix(context: ConsoleContext): TemplateResult | undefined {
   const { fix_choices, segment_field, durations } = context.screen;
   if (fix_choices.length === 0) return undefined;
   const words = evidenceTexts[context.language].deploys;
@@ -38,7 +38,7 @@ export function namedFix(context: DrillContext): TemplateResult | undefined {
   </div>`;
 }
 
-function plainFix(context: DrillContext): TemplateResult {
+function plainFix(context: ConsoleContext): TemplateResult {
   const { screen } = context;
   const words = evidenceTexts[context.language].deploys;
   const whyUnavailable = screen.has_logs ? words[needsUndo(screen) ? 'needsUndo' : 'nothingToFix'] : words.needsLogs;
@@ -58,7 +58,7 @@ function plainFix(context: DrillContext): TemplateResult {
 }
 
 /** Each error has its own rate, so that a wrong rollback's failures do not make the right one look useless. */
-function errorRates({ screen, language }: DrillContext): TemplateResult {
+function errorRates({ screen, language }: ConsoleContext): TemplateResult {
   const words = evidenceTexts[language].deploys;
   const { first_exception, first_exception_at, new_failures } = screen;
   const rate = (perMinute: number) => html`<b class=${perMinute > 0 ? 'problem' : ''}>${words.newFailures(perMinute)}</b>`;
@@ -71,7 +71,7 @@ function errorRates({ screen, language }: DrillContext): TemplateResult {
   return html`${first ?? (others.length > 0 ? nothing : html`<b>${words.noFailures}</b>`)}${otherLines}`;
 }
 
-export function deploysPanel(context: DrillContext): TemplateResult {
+export function deploysPanel(context: ConsoleContext): TemplateResult {
   const { deploys, counts, progress } = context.screen;
   const words = evidenceTexts[context.language].deploys;
   return html`<p>

@@ -1,7 +1,8 @@
 // The open message's log, or its transcript in the agent drills.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LogLine, Selection } from '../../../core/types/incident.ts';
-import { type DrillContext, hasTranscripts } from '../context.ts';
+import type { ConsoleContext } from '../console/context.ts';
+import { hasTranscripts } from '../context.ts';
 import { block, pager } from './parts.ts';
 import { evidenceTexts } from './words.en.ts';
 
@@ -14,7 +15,7 @@ function logLine({ time, level, text }: LogLine): TemplateResult {
   return html`<div class="line ${/^(->|<-)/.test(text) ? 'call' : ''}" data-level=${level} lang="en"><time class="soft">${time} </time>${severity}${withFields(text)}</div>`;
 }
 
-export function logsPanel(selection: Selection, context: DrillContext): TemplateResult {
+export function logsPanel(selection: Selection, context: ConsoleContext): TemplateResult {
   const words = evidenceTexts[context.language];
   const log = selection.log ?? [];
   const tokens = Object.entries(words.tokens).filter(([token]) => log.some(({ text }) => text.includes(token)));

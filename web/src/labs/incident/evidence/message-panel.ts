@@ -1,16 +1,16 @@
 // The open message, as a broker's console shows it.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Selection } from '../../../core/types/incident.ts';
-import type { DrillContext } from '../context.ts';
+import type { ConsoleContext } from '../console/context.ts';
 import { namedFix } from './deploys-panel.ts';
 import { block, pager } from './parts.ts';
 import { evidenceTexts } from './words.en.ts';
 
-const body = ({ message }: Selection, { language }: DrillContext): TemplateResult =>
+const body = ({ message }: Selection, { language }: ConsoleContext): TemplateResult =>
   block(evidenceTexts[language].message.body, html`<span lang="en">${message.body}</span>`, 'body');
 
 /** A message that failed in its redrive comes first on its card, because its body shows what such messages have in common. */
-export function failedMessage(selection: Selection, context: DrillContext): unknown {
+export function failedMessage(selection: Selection, context: ConsoleContext): unknown {
   const failedAt = context.evidence.redrive_failed_at;
   if (!failedAt) return nothing;
   const words = evidenceTexts[context.language].message;
@@ -20,7 +20,7 @@ export function failedMessage(selection: Selection, context: DrillContext): unkn
   </div>`;
 }
 
-export function messagePanel(selection: Selection, context: DrillContext): TemplateResult {
+export function messagePanel(selection: Selection, context: ConsoleContext): TemplateResult {
   const { message } = selection;
   const { message: words, columns } = evidenceTexts[context.language];
   return html`${pager(selection, context)}${body(selection, context)}

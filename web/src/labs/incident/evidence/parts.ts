@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Action, Selection } from '../../../core/types/incident.ts';
 import { close } from '../../../ui/dialog.ts';
 import { icon } from '../../../ui/shell/icon.ts';
-import type { DrillContext } from '../context.ts';
+import type { ConsoleContext } from '../console/context.ts';
 import { evidenceTexts } from './words.en.ts';
 
 interface ActionButton {
@@ -16,7 +16,7 @@ interface ActionButton {
 }
 
 /** A button with its duration. It stays focusable while disabled. It closes its sheet, because the picture shows its result. */
-export function actionButton({ words, act }: DrillContext, button: ActionButton): TemplateResult {
+export function actionButton({ words, act }: ConsoleContext, button: ActionButton): TemplateResult {
   const { label, minutes, action, isEnabled = true, describedBy } = button;
   const run = (event: Event): void => {
     if (!isEnabled) return;
@@ -27,7 +27,7 @@ export function actionButton({ words, act }: DrillContext, button: ActionButton)
 }
 
 /** Steps through the open group's messages. */
-export function pager({ position, messages, message }: Selection, { screen, language, look }: DrillContext): TemplateResult {
+export function pager({ position, messages, message }: Selection, { screen, language, look }: ConsoleContext): TemplateResult {
   const words = evidenceTexts[language];
   const step = (label: string, path: string, target: number) => {
     const isEnabled = target >= 0 && target < messages;

@@ -1,12 +1,12 @@
 // The open group's rows in the provider's records, and in our database.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Row, Selection } from '../../../core/types/incident.ts';
-import type { DrillContext } from '../context.ts';
+import type { ConsoleContext } from '../console/context.ts';
 import { withCode, withoutCode } from '../meaning.ts';
 import { block, pager } from './parts.ts';
 import { evidenceTexts } from './words.en.ts';
 
-function rowTable(rows: Row[], total: number, status: (code: string) => unknown, { language }: DrillContext): TemplateResult {
+function rowTable(rows: Row[], total: number, status: (code: string) => unknown, { language }: ConsoleContext): TemplateResult {
   const { columns, showing } = evidenceTexts[language];
   const hasAmounts = rows.some((row) => row.amount);
   const line = (row: Row) =>
@@ -21,12 +21,12 @@ function rowTable(rows: Row[], total: number, status: (code: string) => unknown,
   return html`${block(showing(rows.length, total), table)}<p class="soft">${showing(rows.length, total)}</p>`;
 }
 
-export function providerRowsPanel(selection: Selection, context: DrillContext): TemplateResult {
+export function providerRowsPanel(selection: Selection, context: ConsoleContext): TemplateResult {
   const status = (code: string): unknown => withCode(code, context.language);
   return html`${pager(selection, context)}${rowTable(selection.provider_rows, selection.with_provider_row, status, context)}`;
 }
 
-export function databasePanel(selection: Selection, context: DrillContext): TemplateResult {
+export function databasePanel(selection: Selection, context: ConsoleContext): TemplateResult {
   const status = (code: string): unknown => withoutCode(code, context.language, context.evidence.card?.message_type ?? '');
   return html`${pager(selection, context)}${rowTable(selection.database_rows ?? [], selection.operations, status, context)}`;
 }

@@ -1,109 +1,115 @@
 // A quiz's dock: one question and its answers, or one verdict and the way on.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { QuizAnswer, QuizQuestion, QuizVerdict } from '../../../core/types/incident.ts';
+import type { QuizQuestion, QuizVerdict } from '../../../core/types/incident.ts';
 import type { Announcement } from '../../../ui/answer.ts';
-import { withoutMarks } from '../../../ui/picture/cast.ts';
-import type { Controls } from '../../../ui/shell/control-bar.ts';
-import { dock } from '../../../ui/shell/dock.ts';
+import type { Controls, LabAction } from '../../../ui/shell/control-bar.ts';
+import { type DockOptions, dock } from '../../../ui/shell/dock.ts';
 import { channelTexts } from '../channel/words.en.ts';
-import { evidenceTexts } from '../evidence/words.en.ts';
-import { jobOf } from '../providers.ts';
-import { explainedVerdict, introducedReport, type QuizContext, reportedHarm, shownVerdict } from './context.ts';
+import { answerButtons } from './answers.ts';
+import { type QuizContext, reportedLoss } from './context.ts';
 import { brief } from './picture.ts';
 import { quizDockStyles } from './styles.ts';
-import { describeVerdict } from './verdict.ts';
+import { describeVerdict } from './verdict/verdict.ts';
+import { verdictTexts } from './verdict/words.en.ts';
 import { quizTexts } from './words.en.ts';
 
-/** An answer's name, and what it means. */
-function labels(answer: QuizAnswer, { card, lookup_minutes }: QuizQuestion, context: QuizContext): [string, string] {
-  const { screen, words, language } = context;
-  const { answers } = quizTexts[language];
-  switch (answer.type) {
-    case 'roll_back':
-      return ['', evidenceTexts[language].deploys.change(screen.deploys?.[answer.deploy]?.change ?? '')];
-    case 'look_up':
-      return [words.lookUp.label, answers.lookUp(words.providers[jobOf(card.message_type)].inSentence, lookup_minutes)];
-    case 'redrive_part':
-      return ['', answer.is_executed ? answers.donePart(card.lookup?.executed ?? 0) : answers.undonePart(card.lookup?.not_executed ?? 0)];
-    case 'archive':
-      return [words.archive.title, answers.archive];
-    default:
-      return [words.redrive.title, answers.redrive];
-  }
+interface Content extends Pick<DockOptions, 'header' | 'inputs'>, Pick<Controls, 'forward' | 'due'> {
+  result: Announcement | undefined;
 }
 
-function idOf(answer: QuizAnswer): string {
-  if (answer.type === 'roll_back') return `deploy-${answer.deploy}`;
-  if (answer.type === 'redrive_part') return answer.is_executed ? 'done-part' : 'undone-part';
-  return answer.type;
+const plain = (verdict: string, words = ''): Announcement => ({ code: '', verdict, words, tone: '' });
+
+const title = ({ hasColumn, words, screen }: QuizContext): unknown =>
+  hasColumn ? html`<p class="story-title" aria-hidden="true">${words.drills[screen.drill]}</p>` : nothing;
+
+function nextButton({ quiz, language, next }: QuizContext): LabAction {
+  const words = quizTexts[language];
+  return { name: 'next-question', label: quiz.question ? words.next : words.toEnding, run: next };
 }
 
-/** A deploy that was tried keeps its place, so that no other answer moves under the pointer. */
-function options(question: QuizQuestion, ask: string, context: QuizContext): TemplateResult {
-  const deploys = (context.screen.deploys ?? []).map((_, deploy): QuizAnswer => ({ type: 'roll_back', deploy }));
-  const latest = context.quiz.verdict && idOf(context.quiz.verdict.answer);
-  const button = (answer: QuizAnswer): TemplateResult => {
-    const [name, meaning] = labels(answer, question, context);
-    const isTried = !question.answers.some((it) => idOf(it) === idOf(answer));
-    const choose = () => !isTried && context.player.isAtEnd && context.answer(answer);
-    return html`<button data-option=${idOf(answer)} aria-disabled=${isTried} aria-current=${isTried && idOf(answer) === latest} @click=${choose}>${name ? html`<b>${name}</b> ` : nothing}<span>${meaning}</span></button>`;
-  };
-  return html`<div class="quiz-answers" role="group" aria-label=${withoutMarks(ask)}>${(question.subject === 'cause' ? deploys : question.answers).map(button)}</div>`;
-}
-
-function complaint({ duplicated, lost }: QuizVerdict, { language }: QuizContext): TemplateResult {
-  const { complaints } = quizTexts[language];
-  const text = duplicated > 0 ? complaints.duplicated(duplicated) : complaints.lost(lost);
+function complaint({ duplicated, unwanted, lost }: QuizVerdict, { language }: QuizContext): TemplateResult {
+  const { complaints } = verdictTexts[language];
+  let text = complaints.lost(lost);
+  if (unwanted > 0) text = complaints.unwanted(unwanted);
+  if (duplicated > 0) text = complaints.duplicated(duplicated);
   return html`<p class="post complaint"><b>${channelTexts[language].roles.support}: </b>${text}</p>`;
 }
 
-export interface QuizDockView {
-  /** A new value announces the verdict again. */
-  count: number;
-  /** The bar's buttons. */
-  menu: Controls;
-  /** Opens a new variant, which is the only way on from a harmful answer. */
-  retry(): void;
+function briefContent(context: QuizContext): Content {
+  const { screen, language, selfStudy, words: drillWords } = context;
+  const words = quizTexts[language];
+  const rules = [screen.brief.may_be_unwanted ? words.lossCloses : words.harmCloses];
+  if (screen.is_practice && !selfStudy) rules.push(words.isPractice);
+  const label = screen.drill === 'missing-row' ? words.report.open : drillWords.brief.start;
+  return {
+    result: plain('', drillWords.join(rules)),
+    header: [title(context), context.hasColumn ? brief(context) : nothing],
+    forward: { name: 'start', label, run: () => context.answer({ type: 'start' }) },
+  };
 }
 
-export function quizDock(context: QuizContext, { count, menu, retry }: QuizDockView): unknown {
-  const { screen, quiz, player, language, selfStudy, text, words: drillWords } = context;
-  const words = quizTexts[language];
-  const shared = { styles: quizDockStyles, hasTerms: true, isPending: !player.isAtEnd };
-  const title = context.hasColumn ? html`<p class="story-title" aria-hidden="true">${drillWords.drills[screen.drill]}</p>` : nothing;
-  const next = { name: 'next-question', label: quiz.question ? words.next : words.toEnding, run: context.next };
-  const verdict = shownVerdict(context);
-  if (verdict) {
-    const harm = reportedHarm(context);
-    const again = { name: 'retry', label: words.newVariant, run: retry };
-    return dock(describeVerdict(verdict, context), count, { ...menu, forward: verdict.grade === 'harmful' ? again : next }, text, {
-      ...shared,
-      header: [title, harm ? complaint(harm, context) : nothing],
-      showResult: player.isAtEnd ? undefined : player.skip,
-    });
+function evidenceContent({ piles }: QuizQuestion, verdict: QuizVerdict | undefined, context: QuizContext): Content {
+  const { evidence } = quizTexts[context.language];
+  if (verdict) return { result: plain(evidence.sorted(piles.length), evidence.oneAtATime), forward: nextButton(context) };
+  const { database, report } = context.screen.durations;
+  const run = (): void => context.answer({ type: 'get_evidence' });
+  return { result: plain(evidence.needed), forward: { name: 'get-evidence', label: evidence.get(database + report), run } };
+}
+
+function partButton({ groups }: QuizQuestion, { screen, language, answer }: QuizContext): LabAction {
+  const { answers } = quizTexts[language];
+  const count = (provider: string): number => groups.find((group) => group.provider === provider)?.messages ?? 0;
+  const label = answers[screen.brief.can_resume ? 'resumePart' : 'redrivePart'](count('not_executed'), count('executed'));
+  return { name: 'redrive-part', label, run: () => answer({ type: 'redrive_part' }) };
+}
+
+function questionText(question: QuizQuestion, { screen, language }: QuizContext): string {
+  const { questions } = quizTexts[language];
+  if (question.subject === 'group') return questions.group(question.card.messages);
+  if (question.subject === 'second_failure') return questions.secondFailure(question.groups[0]?.messages ?? 0);
+  return question.is_last_chance ? questions.lastChance(screen.brief.stop_within ?? 0) : questions.cause;
+}
+
+function questionContent(question: QuizQuestion, lead: QuizVerdict | undefined, context: QuizContext): Content {
+  const result = lead && describeVerdict(lead, context);
+  if (question.subject === 'part') return { result, forward: partButton(question, context) };
+  const due = questionText(question, context);
+  return { result, due, inputs: answerButtons(question, due, context) };
+}
+
+function verdictContent(verdict: QuizVerdict, context: QuizContext): Content {
+  const again = { name: 'retry', label: quizTexts[context.language].newVariant, run: context.retry };
+  return {
+    result: describeVerdict(verdict, context),
+    header: [title(context), reportedLoss(context)?.loss === 'harm' ? complaint(verdict, context) : nothing],
+    forward: verdict.loss ? again : nextButton(context),
+  };
+}
+
+function contentOf(context: QuizContext): Content {
+  const { stage } = context;
+  const { report } = quizTexts[context.language];
+  switch (stage.type) {
+    case 'brief':
+      return briefContent(context);
+    case 'report':
+      return { result: plain(report.sorted, report.coverage), forward: nextButton(context) };
+    case 'evidence':
+      return evidenceContent(stage.question, stage.verdict, context);
+    case 'question':
+      return questionContent(stage.question, stage.verdict, context);
+    case 'verdict':
+      return verdictContent(stage.verdict, context);
+    case 'ending':
+      return { result: undefined };
   }
-  const { question } = quiz;
-  if (!question) return nothing;
-  if (question.subject === 'start') {
-    const forward = {
-      name: 'start',
-      label: screen.drill === 'missing-row' ? words.report.open : drillWords.brief.start,
-      run: () => context.answer({ type: 'start' }),
-    };
-    const rules = screen.is_practice && !selfStudy ? [words.harmCloses, words.isPractice] : [words.harmCloses];
-    return dock({ code: '', words: drillWords.join(rules), tone: '' }, count, { ...menu, forward }, text, {
-      ...shared,
-      header: [title, context.hasColumn ? brief(context) : nothing],
-    });
-  }
-  if (introducedReport(context)) {
-    const told: Announcement = { code: '', verdict: words.report.sorted, words: words.report.coverage, tone: '' };
-    return dock(told, count, { ...menu, forward: next }, text, shared);
-  }
-  const due = question.subject === 'group' ? words.questions.group(question.card.messages) : words.questions[question.subject];
-  const lead = explainedVerdict(context);
-  return dock(lead && describeVerdict(lead, context), count, { ...menu, due }, text, {
-    ...shared,
-    inputs: options(question, due, context),
-  });
+}
+
+/** A new `count` announces the verdict again. */
+export function quizDock(context: QuizContext, menu: Controls, count: number): unknown {
+  const { player, text } = context;
+  const { result, header, inputs, ...controls } = contentOf(context);
+  const showResult = player.isAtEnd ? undefined : player.skip;
+  const options = { header, inputs, showResult, styles: quizDockStyles, hasTerms: true, isPending: !player.isAtEnd };
+  return dock(result, count, { ...menu, ...controls }, text, options);
 }

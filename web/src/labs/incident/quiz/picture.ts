@@ -1,23 +1,35 @@
-// A quiz's picture: the clock or the harm, the piles, and under them the brief, the card or the ending.
+// A quiz's picture: the clock or the loss, the piles, and under them the brief, the sources or a group's card.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Debrief, QuizQuestion, QuizVerdict } from '../../../core/types/incident.ts';
-import { withCast } from '../../../ui/picture/cast.ts';
+import type { CardReport, Clue, QuizQuestion, QuizVerdict } from '../../../core/types/incident.ts';
+import { cast, withCast } from '../../../ui/picture/cast.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
-import { groupCard } from '../card/card.ts';
+import { fact, groupCard } from '../card/card.ts';
+import { databaseFact, deadlineFact, failedLookupFact, keyFact } from '../card/facts.ts';
+import { cardTexts } from '../card/words.en.ts';
 import { channelTexts } from '../channel/words.en.ts';
 import { debriefTexts } from '../debrief/words.en.ts';
 import { typeText } from '../group-text.ts';
 import { timeBar } from '../time-bar.ts';
-import { explainedVerdict, introducedReport, type QuizContext, reportedHarm, shownQuestion } from './context.ts';
+import { type QuizContext, reportedLoss } from './context.ts';
 import { piles } from './piles.ts';
+import { verdictTexts } from './verdict/words.en.ts';
 import { quizTexts } from './words.en.ts';
 
-function harmLine({ duplicated, lost, question }: QuizVerdict, { language }: QuizContext): TemplateResult {
+/** Where the picture is too high, the card that a verdict cites comes before the clock. A loss is told in the clock's place. */
+function citesCard({ stage, player }: QuizContext): boolean {
+  const isAboutCard = stage.type === 'question' || stage.type === 'verdict';
+  return isAboutCard && player.isAtEnd && stage.verdict !== undefined && !stage.verdict.loss;
+}
+
+function lossLine({ loss, duplicated, lost, unwanted, question }: QuizVerdict, { language }: QuizContext): TemplateResult {
+  const { harms, losses } = verdictTexts[language];
   const twice: Record<string, (count: number) => string> = debriefTexts[language].headlines.twice;
-  const harms = [];
-  if (duplicated > 0) harms.push(twice[question.card.message_type]?.(duplicated));
-  if (lost > 0) harms.push(quizTexts[language].lost(lost));
-  return html`<p class="quiz-status harm" data-harms=${harms.length}><b>${harms.join(' · ')}</b></p>`;
+  const parts = [];
+  if (duplicated > 0) parts.push((twice[question.card.message_type] ?? harms.repeatedWrites)(duplicated));
+  if (unwanted > 0) parts.push(harms.unwanted(unwanted));
+  if (lost > 0) parts.push(harms.lost(lost));
+  if (loss && loss !== 'harm') parts.push(losses[loss]);
+  return html`<p class="quiz-status harm"><b>${parts.join(' · ')}</b></p>`;
 }
 
 function clockLine({ screen, words, language }: QuizContext): TemplateResult {
@@ -28,51 +40,95 @@ function clockLine({ screen, words, language }: QuizContext): TemplateResult {
 }
 
 export function brief({ screen, words, language }: QuizContext): TemplateResult {
-  const request = screen.drill === 'missing-row' ? quizTexts[language].managerRequest : '';
+  const { managerRequest, finalSetup } = quizTexts[language];
+  const request = screen.drill === 'missing-row' ? managerRequest : '';
+  const setup = screen.drill === 'payments-v2' ? finalSetup(screen.brief.stop_within ?? 0) : words.setup[screen.drill];
   return html`<section class="brief" aria-label=${words.task} tabindex="-1">
-    <p>${withCast(words.setup[screen.drill])}</p>
+    <p>${withCast(setup)}</p>
     ${request ? html`<p class="post"><b>${channelTexts[language].roles.manager}: </b>${request}</p>` : nothing}
   </section>`;
 }
 
-function card({ card }: QuizQuestion, context: QuizContext): TemplateResult {
-  const { language } = context;
-  const clue = context.player.isAtEnd ? explainedVerdict(context)?.clue : undefined;
-  return html`<section class="quiz-card" aria-labelledby="group-name" tabindex="-1">
-    <h3 id="group-name">${quizTexts[language].group(typeText(card.message_type, context))}</h3>
-    ${groupCard(card, context, { clue })}
+function wholeReport({ cutoff }: CardReport, context: QuizContext): TemplateResult {
+  return html`<section class="quiz-card whole-report" aria-labelledby="report-name" tabindex="-1">
+    <h3 id="report-name">${quizTexts[context.language].report.title}</h3>
+    ${timeBar({ cutoff, calls: undefined, hasEveryAccount: true }, context)}
   </section>`;
 }
 
-function ending({ score }: Debrief, { screen, quiz, language }: QuizContext): TemplateResult {
-  const words = quizTexts[language].ending;
-  const minutes = (label: string, value: number): TemplateResult =>
-    html`<dt>${label}</dt><dd><i .style=${`width: ${(70 * value) / score.elapsed}%`}></i> <b>${words.minutes(value)}</b></dd>`;
-  return html`<section class="quiz-ending">
-    <h3 class="verdict passed" tabindex="-1">${words.headline}</h3>
-    <p>${words.totals(screen.counts.succeeded, screen.counts.archived)}</p>
-    <dl>${minutes(words.yours, score.elapsed)}${minutes(words.best, quiz.best_minutes ?? score.elapsed)}</dl>
+/** Each source is ticked as it arrives. */
+function sources(hasAsked: boolean, { language, player }: QuizContext): TemplateResult {
+  const { evidence } = quizTexts[language];
+  const source = (icon: 'database' | 'bank', [name, meaning]: readonly [string, string], hasArrived: boolean): TemplateResult =>
+    html`<li class=${hasArrived ? 'arrived' : ''}>${cast(icon, 32)}<p><b>${name}${hasArrived ? ' ✓' : ''}</b> ${meaning}</p></li>`;
+  return html`<section class="quiz-card" aria-label=${evidence.title} tabindex="-1">
+    <ul class="evidence-sources">${source('database', evidence.database, hasAsked)}${source('bank', evidence.report, hasAsked && player.isAtEnd)}</ul>
+  </section>`;
+}
+
+function failedCard({ card, failed_message }: QuizQuestion, context: QuizContext): TemplateResult {
+  const words = quizTexts[context.language].failed;
+  const { operation_id = '', segment = '' } = failed_message ?? {};
+  const facts = [
+    fact('message', words.message, html`<b>${words.inCurrency(operation_id, segment)}</b>`),
+    fact('error', words.error, words.meaning(segment)),
+  ];
+  return html`<h3 id="group-name">${words.title}</h3>${groupCard({ ...card, report: null, lookup: null }, context, { facts })}`;
+}
+
+function groupFacts(
+  { subject, card, copies, groups: [group] }: QuizQuestion,
+  clue: Clue | undefined,
+  context: QuizContext,
+): TemplateResult {
+  const { language, stage } = context;
+  const words = quizTexts[language];
+  // The minutes left are those at the question, so a verdict keeps them only as its clue.
+  const hasDeadline = stage.type === 'question' || clue === 'deadline';
+  const facts = [
+    databaseFact(group, card, context, cardTexts[language].database, clue),
+    hasDeadline ? deadlineFact(group, context, clue) : nothing,
+    copies > 0 && subject === 'group' ? fact('copies', words.copies.name, words.copies.count(card.messages - copies, copies)) : nothing,
+    failedLookupFact(context),
+  ];
+  const callFact = card.attempt?.calls?.has_key ? keyFact(card, context, clue) : nothing;
+  return html`<h3 id="group-name">${words.group(typeText(card.message_type, context))}</h3>
+    ${groupCard(card, context, { clue, callFact, facts: facts.some((it) => it !== nothing) ? facts : undefined })}`;
+}
+
+function card(question: QuizQuestion, verdict: QuizVerdict | undefined, context: QuizContext): TemplateResult {
+  // A lookup that was down has settled nothing, and the question is still open.
+  const isWithheld = context.stage.type === 'question' && context.screen.provider.has_lookup_failed;
+  const clue = context.player.isAtEnd && !isWithheld ? verdict?.clue : undefined;
+  return html`<section class="quiz-card" data-subject=${question.subject} aria-labelledby="group-name" tabindex="-1" ${keepInView(citesCard(context))}>
+    ${question.failed_message ? failedCard(question, context) : groupFacts(question, clue, context)}
   </section>`;
 }
 
 function subject(context: QuizContext): unknown {
-  const report = introducedReport(context);
-  if (report) {
-    return html`<section class="quiz-card whole-report" aria-labelledby="report-name" tabindex="-1">
-      <h3 id="report-name">${quizTexts[context.language].report.title}</h3>
-      ${timeBar({ cutoff: report.cutoff, calls: undefined, hasEveryAccount: true }, context)}
-    </section>`;
+  const { stage } = context;
+  switch (stage.type) {
+    case 'brief':
+      return context.hasColumn ? nothing : brief(context);
+    case 'report':
+      return wholeReport(stage.report, context);
+    case 'evidence':
+      return sources(stage.verdict !== undefined, context);
+    case 'question':
+    case 'verdict':
+      return card(stage.question, stage.verdict, context);
+    case 'ending':
+      return nothing;
   }
-  const question = shownQuestion(context);
-  if (question?.subject === 'start') return context.hasColumn ? nothing : brief(context);
-  if (question) return card(question, context);
-  return context.screen.debrief && ending(context.screen.debrief, context);
 }
 
-/** `lesson` is the takeaway, where no story column has it. */
-export function quizPicture(context: QuizContext, lesson: unknown): TemplateResult {
-  const harm = reportedHarm(context);
-  return html`<div class="card quiz" data-drill=${context.screen.drill} @click=${context.player.onTap} ${keepInView()}>
-    ${harm ? harmLine(harm, context) : clockLine(context)}${piles(context)}${subject(context)}${lesson}
+/** The clock and the piles, above `content`. */
+export function quizFrame(context: QuizContext, content: unknown): TemplateResult {
+  const loss = reportedLoss(context);
+  const { stage, player } = context;
+  return html`<div class="card quiz" data-drill=${context.screen.drill} data-stage=${stage.type} @click=${player.onTap} ${keepInView(!citesCard(context))}>
+    ${loss ? lossLine(loss, context) : clockLine(context)}${piles(context)}${content}
   </div>`;
 }
+
+export const quizPicture = (context: QuizContext): TemplateResult => quizFrame(context, subject(context));

@@ -31,9 +31,27 @@ export const quizDockStyles = css`
       border-color: var(--line);
     }
   }
-  /* A low phone needs the height for the card. */
+  /* A phone needs the height for the card. */
+  @media (width < 600px), (height < 520px) {
+    .quiz-answers:is([data-drill='payments-v2'], [data-drill='agent-v2']):has(> :nth-child(3) b) {
+      grid-template-columns: 1fr 1fr;
+      /* Archive keeps its place, and never takes that of a Redrive. */
+      & > :first-child:nth-last-child(3) {
+        grid-column: span 2;
+      }
+      & button {
+        display: grid;
+        align-content: center;
+        padding: 0 var(--space-2);
+        font-size: 0.875rem;
+      }
+      & b + span {
+        font-size: var(--text-xs);
+      }
+    }
+  }
   @media (width < 600px) and (height < 620px) {
-    .quiz-answers:has(b) {
+    .quiz-answers:has(b):not([data-drill='payments-v2'], [data-drill='agent-v2']) {
       grid-auto-columns: 1fr;
       grid-auto-flow: column;
       & button {
@@ -47,7 +65,7 @@ export const quizDockStyles = css`
     }
   }
   /* Thai has no full stop between a result and its reason. */
-  .dock:has(.quiz-answers, [data-action='next-question'], [data-action='retry']) .banner b {
+  .dock:has(.quiz-answers, [data-action='next-question'], [data-action='redrive-part'], [data-action='retry']) .banner b {
     display: block;
   }
   .dock .messages > .post.complaint {
@@ -72,7 +90,7 @@ const picture = css`
   .embedded .card.quiz {
     min-height: 20rem;
   }
-  .embedded .quiz[data-drill='missing-row'] {
+  .embedded .quiz:is([data-drill='missing-row'], [data-drill='payments-v2']) {
     @container (width < 30rem) {
       min-height: 25rem;
     }
@@ -128,10 +146,6 @@ const picture = css`
       font-size: clamp(var(--text-sm), 4cqi, var(--text-lg));
       color: var(--held-ink);
     }
-    /* A second line would move the picture. */
-    &[data-harms='2'] {
-      font-size: clamp(var(--text-xs), 3.3cqi, var(--text-lg));
-    }
   }
   .whole-report .time-bar {
     gap: var(--space-2) 0;
@@ -149,9 +163,67 @@ const picture = css`
     font-size: var(--text-md);
   }
   /* The report needs this line's height, and the call names the group too. */
-  .narrow [data-drill='missing-row'] #group-name {
+  .narrow :is([data-drill='missing-row'], [data-drill='payments-v2']) :is([data-subject='group'], [data-subject='part']) > #group-name {
     position: absolute;
     clip-path: inset(50%);
+  }
+  /* The final's card has more lines, so a phone leaves out the lanes that have no bar, or that a lookup has superseded. */
+  .narrow [data-drill='payments-v2'] {
+    & .time-bar:not(:has(.calls)),
+    & .quiz-card:has([data-fact='lookup'] b:not(.problem)) .time-bar:not(.marked),
+    & .calls-label + .account,
+    & .calls-label + .account + .track {
+      display: none;
+    }
+  }
+  .quiz-card .facts {
+    column-gap: var(--space-4);
+    & > p:not([data-fact='message']) {
+      flex-basis: auto;
+    }
+  }
+  .evidence-sources {
+    display: grid;
+    gap: var(--space-2);
+    margin: var(--space-2) 0 0;
+    padding: 0;
+    font-size: var(--text-md);
+    line-height: 1.6;
+    list-style: none;
+    & li {
+      display: flex;
+      gap: var(--space-2);
+      align-items: center;
+    }
+    & .cast {
+      flex: none;
+    }
+    & p {
+      margin: 0;
+    }
+    & .arrived b {
+      color: var(--pass);
+    }
+  }
+  .handover {
+    margin-block-start: var(--space-2);
+    padding: var(--space-1) var(--space-2);
+    font-size: var(--text-sm);
+    line-height: 1.6;
+    background: var(--aside-soft);
+    border-radius: var(--radius-control);
+    & :is(h4, ul) {
+      margin: 0;
+      padding: 0;
+      font-size: inherit;
+      list-style: none;
+    }
+    & h4 {
+      color: color-mix(in srgb, var(--aside) 70%, var(--ink));
+    }
+    & b {
+      display: block;
+    }
   }
   /* Sideways, the log is beside its attempt. */
   @media (width >= 600px) and (height < 520px) {
@@ -226,6 +298,12 @@ const piles = css`
   [data-drill='missing-row'] > .piles {
     --below-piles: 36.25rem;
   }
+  .narrow :is([data-drill='payments-v2'], [data-drill='agent-v2']) > .piles {
+    --below-piles: 37rem;
+  }
+  .narrow [data-drill='payments-v2'][data-stage='brief'] > .piles {
+    --below-piles: 32rem;
+  }
   .wide .quiz > .piles {
     --below-piles: 26rem;
   }
@@ -273,6 +351,32 @@ const piles = css`
     &[aria-current='true'] {
       background: var(--card);
       border-color: var(--ink);
+    }
+    &[data-key='held'] {
+      flex-basis: 30%;
+      color: var(--amber);
+    }
+  }
+  .wide [data-drill='payments-v2'] .pile small {
+    font-size: var(--text-sm);
+    line-height: 1.15rem;
+  }
+  /* While the evidence splits them, the piles have the whole picture. */
+  .quiz[data-stage='evidence'] > .piles {
+    flex: 1 0 11rem;
+    grid-template: 1fr / minmax(0, 1fr);
+    & > :is(.way, .end) {
+      display: none;
+    }
+    & ul {
+      display: grid;
+      grid-auto-rows: minmax(0, 7.5rem);
+      align-content: center;
+      grid-template-columns: repeat(4, minmax(0, 1fr));
+    }
+    & small {
+      display: block;
+      min-height: 2lh;
     }
   }
   .way {
@@ -338,6 +442,9 @@ const piles = css`
     .way > .cast {
       animation: new-failure 1.2s ease-in 4;
     }
+    [data-stage='evidence'] .pile {
+      animation: pile-splits 500ms ease-out;
+    }
     .end.harmed .poison {
       animation: harm-lands 500ms ease-in;
     }
@@ -349,6 +456,12 @@ const piles = css`
     to {
       opacity: 0;
       translate: -2.5rem 0.75rem;
+    }
+  }
+  @keyframes pile-splits {
+    from {
+      opacity: 0;
+      translate: -40% 0;
     }
   }
   @keyframes harm-lands {

@@ -4,8 +4,9 @@ import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Group } from '../../../core/types/incident.ts';
 import { envelope, scatter } from '../../../ui/picture/envelope.ts';
+import type { ConsoleContext } from '../console/context.ts';
 import { groupCheckbox, selectionDecisions, selectionTools } from '../console/group-actions.ts';
-import { type DrillContext, isFullDrill } from '../context.ts';
+import { isFullDrill } from '../context.ts';
 import { shownGap } from '../debrief/report-gap.ts';
 import { groupSummary, typeName } from '../group-text.ts';
 
@@ -22,17 +23,17 @@ interface Belt {
   scale: number;
 }
 
-export const hasThinLanes = ({ screen, isNarrow, isEmbedded }: DrillContext): boolean =>
+export const hasThinLanes = ({ screen, isNarrow, isEmbedded }: ConsoleContext): boolean =>
   isNarrow
     ? !screen.debrief && (isFullDrill(screen) || screen.groups.length > MAX_TALL_LANES.site)
     : screen.groups.length > MAX_TALL_LANES[isEmbedded || shownGap(screen) ? 'low' : 'site'];
 
 /** A phone's first screen has no evidence, and so no open lane. */
-export const isOpenLane = ({ key }: Group, { screen, query, view, isNarrow }: DrillContext): boolean =>
+export const isOpenLane = ({ key }: Group, { screen, query, view, isNarrow }: ConsoleContext): boolean =>
   query.groups.includes(key) && (!isNarrow || view.hasOpenedGroup || screen.has_logs);
 
 /** The scale follows the largest group as it was before any split or redrive, so that a lane visibly drains. */
-function beltOf(context: DrillContext): Belt {
+function beltOf(context: ConsoleContext): Belt {
   const { columns, rows } = BELTS[context.isNarrow ? 'narrow' : hasThinLanes(context) ? 'thin' : 'tall'];
   const { groups, dots } = context.screen;
   const gone = dots.filter(({ place }) => ['redriven', 'succeeded', 'archived'].includes(place));
@@ -58,7 +59,7 @@ function belt(messages: number, { columns, rows, scale }: Belt): unknown {
   );
 }
 
-function lane(group: Group, shape: Belt, context: DrillContext): TemplateResult {
+function lane(group: Group, shape: Belt, context: ConsoleContext): TemplateResult {
   const { screen, checked, isNarrow, words, look, goTo, setView } = context;
   const { key, messages } = group;
   const content = html`${groupSummary(group, context, hasThinLanes(context))}${belt(messages, shape)}
@@ -78,7 +79,7 @@ function lane(group: Group, shape: Belt, context: DrillContext): TemplateResult 
 }
 
 /** The debrief keeps a lane for each type that has left the DLQ. */
-function emptyLanes(context: DrillContext): unknown {
+function emptyLanes(context: ConsoleContext): unknown {
   const { screen, words } = context;
   const kinds = new Set(screen.debrief?.fates.map(({ kind }) => kind));
   const lane = (kind: number): TemplateResult =>
@@ -87,12 +88,12 @@ function emptyLanes(context: DrillContext): unknown {
 }
 
 /** It keeps its line when it is empty, so that no lane moves. */
-function scrollCue({ hiddenLanes: { above, below }, words }: DrillContext): TemplateResult {
+function scrollCue({ hiddenLanes: { above, below }, words }: ConsoleContext): TemplateResult {
   const cue = (arrow: string, count: number) => (count > 0 ? html`<span>${arrow} ${words.table.moreGroups(count)}</span>` : nothing);
   return html`<p class="more-lanes" aria-hidden="true">${cue('↑', above)}${cue('↓', below)}</p>`;
 }
 
-export function lanes(context: DrillContext): TemplateResult {
+export function lanes(context: ConsoleContext): TemplateResult {
   const { screen, checked, isNarrow, words } = context;
   const shape = beltOf(context);
   const items = repeat(

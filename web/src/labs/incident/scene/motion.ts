@@ -45,7 +45,9 @@ function route(scene: Element, { from, to }: Trip): Point[] {
 }
 
 function play(scene: Element, trips: Trip[]): void {
-  const moves = trips.filter((trip) => !isAtRest(trip)).map((trip) => ({ ...trip, points: route(scene, trip) }));
+  // The questions' tray counts only what was redriven, and not the new messages that a fix has let through.
+  const isCounted = ({ from, to }: Trip): boolean => from !== 'consumer' || to !== 'succeeded' || !scene.matches('.piles');
+  const moves = trips.filter((trip) => !isAtRest(trip) && isCounted(trip)).map((trip) => ({ ...trip, points: route(scene, trip) }));
   const splits = splitsOf(trips).map((spots) => spots.flatMap((spot) => partOf(scene, spot) ?? []));
   for (const lanes of splits) {
     const boxes = lanes.map((lane) => lane.getBoundingClientRect());

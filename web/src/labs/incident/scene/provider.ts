@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Group, Screen } from '../../../core/types/incident.ts';
 import { coin } from '../../../ui/picture/cast.ts';
-import type { DrillContext } from '../context.ts';
+import type { ConsoleContext } from '../console/context.ts';
 import { providerAnswer } from '../group-text.ts';
 import { jobOf, providerDrawing } from '../providers.ts';
 import { isOpenLane } from './lanes.ts';
@@ -140,7 +140,7 @@ function sign(answer: ReturnType<typeof answerOf>, isBank: boolean): unknown {
   return answer === 'executed' && isBank ? coin('') : nothing;
 }
 
-export function provider(context: DrillContext): TemplateResult {
+export function provider(context: ConsoleContext): TemplateResult {
   const { screen, words } = context;
   const harms = knownHarms(screen);
   const kinds = HARMS.filter((kind) => harms[kind] > 0);

@@ -6,8 +6,8 @@ import { cast } from '../../../ui/picture/cast.ts';
 import { envelope, envelopeIcon } from '../../../ui/picture/envelope.ts';
 import { onPile, PILE_SIZE } from '../../../ui/picture/pile.ts';
 import { icon } from '../../../ui/shell/icon.ts';
+import { type ConsoleContext, hasKnownHarm } from '../console/context.ts';
 import { hasOpenFailure } from '../console/failed-redrive.ts';
-import { type DrillContext, hasKnownHarm } from '../context.ts';
 import { hasThinLanes, lanes } from './lanes.ts';
 import { flyers } from './motion.ts';
 import { provider } from './provider.ts';
@@ -37,7 +37,7 @@ function pile(screen: Screen): unknown {
   );
 }
 
-function road(context: DrillContext): TemplateResult {
+function road(context: ConsoleContext): TemplateResult {
   const { screen } = context;
   const words = context.words.scene;
   const { counts, progress, debrief, new_failures_per_minute: rate } = screen;
@@ -61,7 +61,7 @@ function road(context: DrillContext): TemplateResult {
   </div>`;
 }
 
-export function scene(context: DrillContext, headline: unknown, footer: unknown = nothing): TemplateResult {
+export function scene(context: ConsoleContext, headline: unknown, footer: unknown = nothing): TemplateResult {
   const { screen, isNarrow, words } = context;
   const { counts } = screen;
   const harmed = (place: string): string => (harmedIn(screen, place) > 0 ? 'harmed' : '');

@@ -28,7 +28,7 @@ export const diagram: Shape<typeof english> = {
   saveEvent: 'event',
   unsentRow: 'event',
   publish: (id) => `ส่ง ${id}`,
-  markSent: 'ระบุว่า',
+  markSent: 'สถานะ',
   deliver: (id) => `ส่ง ${id}`,
   saveId: 'บันทึก ID',
   known: 'ID เดิม: ข้าม',

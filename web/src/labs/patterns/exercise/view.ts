@@ -1,59 +1,123 @@
-// A messaging pattern inside an exercise: reproduce a failure by hand, and then choose a design.
+// A messaging pattern inside an exercise: reproduce a failure by hand, and then answer one design question at a time.
 import { html, nothing, type TemplateResult } from 'lit';
-import { isRefused } from '../../core/refused.ts';
-import { dock, dockOutlet } from '../../ui/shell/dock.ts';
-import { keepInView } from '../../ui/shell/stop-layout.ts';
-import type { StopLab } from '../../ui/stop/stop-lab.ts';
-import type { PatternsEngine } from './client.ts';
-import { stepControls } from './controls.ts';
-import type { ExercisePhase } from './exercise-phase.ts';
-import { preventionOf } from './fault-runs.ts';
-import { commitCost, design, guarantees, program, storageCost } from './panels.ts';
-import { PatternsRun } from './patterns-run.ts';
-import { result } from './result.ts';
-import { counterexampleOf, endOf, type Run } from './run.ts';
+import { isRefused } from '../../../core/refused.ts';
+import type { ChoiceView, SettingView } from '../../../core/types/patterns.ts';
+import type { Controls } from '../../../ui/shell/control-bar.ts';
+import { dock, dockOutlet } from '../../../ui/shell/dock.ts';
+import { keepInView } from '../../../ui/shell/stop-layout.ts';
+import type { StopLab } from '../../../ui/stop/stop-lab.ts';
+import type { PatternsEngine } from '../client.ts';
+import { stepControls } from '../controls.ts';
+import { preventionOf } from '../fault-runs.ts';
+import { commitCost, guarantees, program, storageCost } from '../panels.ts';
+import { PatternsRun } from '../patterns-run.ts';
+import { failuresOf, result } from '../result.ts';
+import { counterexampleOf, endOf, type Run } from '../run.ts';
+import type { ExerciseState } from './phase.ts';
+import { answerList, optionList, optionListStyles, questionsOf, questionWith, selectedOf } from './questions.ts';
 
 export class PatternsExercise extends PatternsRun {
-  readonly #phase: () => ExercisePhase | undefined;
+  readonly #state: () => ExerciseState;
+  /** The question on screen. */
+  #index = 0;
+  /** How many questions have had an answer. */
+  #answered = 0;
 
-  constructor(lab: StopLab, phase: () => ExercisePhase | undefined) {
+  constructor(lab: StopLab, state: () => ExerciseState) {
     super(lab);
-    this.#phase = phase;
+    this.#state = state;
   }
 
-  /** A checked design is shown failing, or else stopping a duplicate. */
-  #runAt(engine: PatternsEngine, link: string): Run {
+  /** A design is shown failing, or else stopping a duplicate. */
+  #evidenceFor(engine: PatternsEngine, link: string): Run {
     const run = engine.open(link);
-    const evidence = this.#phase() === 'checked' && (counterexampleOf(endOf(run)) ?? preventionOf(engine.faultRuns()));
+    const evidence = counterexampleOf(endOf(run)) ?? preventionOf(engine.faultRuns());
     return evidence ? engine.open(evidence) : run;
   }
 
+  /** A saved attempt continues at the choice that still fails. */
   open(link: string): void {
-    const run = this.core.ask((engine) => this.#runAt(engine, link));
+    const { phase, faultyChoice } = this.#state();
+    const run = this.core.ask((engine) => (phase === 'reproduce' ? engine.open(link) : this.#evidenceFor(engine, link)));
     if (isRefused(run)) this.lab.rejectLink(link, run);
-    else if (run) this.show(run);
-  }
-
-  /** Plays what the check found in the design on screen. */
-  playEvidence(): void {
-    this.change((engine) => this.#runAt(engine, this.screen.start), 0);
+    if (!run || isRefused(run)) return;
+    this.#index = phase === 'reproduce' ? 0 : questionWith(endOf(run), faultyChoice);
+    this.#answered = phase === 'checked' ? endOf(run).settings.length : this.#index;
+    this.show(run);
   }
 
   protected addressOf(run: Run): string {
     return endOf(run).link;
   }
 
+  /** Once the failure is reproduced, the runs are the checker's. */
+  protected override get takesFaults(): boolean {
+    return this.#state().phase === 'reproduce';
+  }
+
+  readonly #ask = (index: number): void => {
+    this.#index = index;
+    this.#state().onAsk();
+    this.lab.requestUpdate();
+    this.lab.focusControls();
+  };
+
+  readonly #answer = ({ name, link }: ChoiceView): void => {
+    this.#answered = Math.max(this.#answered, this.#index + 1);
+    this.#state().onAnswer(name, link, this.#index === this.screen.settings.length - 1);
+    this.change((engine) => this.#evidenceFor(engine, link), 0);
+    this.lab.focusControls();
+  };
+
+  /** After an answer that is itself the fault, the way on is another answer. */
+  #waysOn(setting: SettingView): Controls {
+    const { phase, faultyChoice } = this.#state();
+    const words = this.words.exercise;
+    if (phase === 'checked') {
+      const run = (): void => this.#ask(questionWith(this.screen, faultyChoice));
+      return { forward: faultyChoice && { name: 'change-answer', label: words.changeAnswer, run } };
+    }
+    const again = { name: 'change-answer', label: words.chooseAgain, run: () => this.#ask(this.#index) };
+    const next = { name: 'next-question', label: words.next, run: () => this.#ask(this.#index + 1) };
+    return selectedOf(setting) === faultyChoice ? { forward: again } : { forward: next };
+  }
+
+  #dock(): unknown {
+    const { screen, words, player, lab, resultCount } = this;
+    const { phase } = this.#state();
+    const setting = questionsOf(screen)[this.#index];
+    if (phase === 'reproduce' || !setting) {
+      const said = player.isPlaying ? undefined : result(screen, 'reproduce', words);
+      return dock(said, resultCount, stepControls(screen, 'reproduce', this.commands, words, lab.text), lab.text);
+    }
+    if (phase !== 'asking') {
+      const isSound = phase === 'answered' && selectedOf(setting) !== this.#state().faultyChoice;
+      const said = isSound ? ({ code: '', verdict: words.exercise.sound, words: '', tone: 'good', isPartial: true } as const) : undefined;
+      return dock(said, resultCount, this.#waysOn(setting), lab.text, { isPending: player.isPlaying });
+    }
+    const failure = { code: '', words: failuresOf(screen, words).join(' '), tone: '' } as const;
+    const due = `${words.exercise.position(this.#index + 1, screen.settings.length)} ${words.exercise.questions[setting.name]}`;
+    return dock(failure, resultCount, { due }, lab.text, { inputs: optionList(setting, this.#answer, words), styles: optionListStyles });
+  }
+
+  #side(): unknown {
+    const { screen, words } = this;
+    const { phase, faultyChoice } = this.#state();
+    const steps = html`<div class="card steps">${program(screen, words)}</div>`;
+    if (phase === 'reproduce' || this.#answered === 0) return steps;
+    const isSolved = phase === 'checked' && !faultyChoice;
+    const answers = answerList(questionsOf(screen).slice(0, isSolved ? undefined : this.#answered), this.#ask, words);
+    const table = html`<div class="card checks" ${keepInView()}>${guarantees(screen, this.play, words)}${commitCost(screen.cost, words)}</div>`;
+    return html`${phase === 'checked' ? table : nothing}<div class="card">${answers}</div>${steps}`;
+  }
+
   render(): TemplateResult {
-    const [{ screen, words, player, lab }, phase] = [this, this.#phase()];
-    const choices = html`<div class="side" ${keepInView(phase === 'fix' && screen.log.length === 0)}>
-      ${design(screen, phase === 'reproduce' ? undefined : this.choose, words)}
-      ${phase === 'checked' ? [commitCost(screen.cost, words), guarantees(screen, true, this.play, words)] : nothing}
-    </div>`;
-    const panels = phase === 'reproduce' ? [program(screen, words), choices] : [choices, program(screen, words)];
-    const said = player.isPlaying ? undefined : result(screen, phase, words);
+    const { screen, words, lab } = this;
+    const { phase } = this.#state();
+    const caption = phase === 'reproduce' || this.#answered === 0 ? words.ownRun : words.exercise.checkersRun;
     return html`<div class="simulation">
-        <div class="exercise ${phase}">${this.picture('exercise', words.ownRun)}${dockOutlet}<div class="card side">${panels}</div></div>
-        ${dock(said, this.resultCount, stepControls(screen, phase, this.commands, words, lab.text), lab.text)}
+        <div class="exercise ${phase}">${this.picture('exercise', caption)}${dockOutlet}<div class="side">${this.#side()}</div></div>
+        ${this.#dock()}
       </div>
       ${storageCost(screen.cost, lab.language, words)}`;
   }

@@ -1,0 +1,103 @@
+// The verdicts of the drills' questions in English.
+import { counted } from '../../../../ui/text/counted.ts';
+import { translated } from '../../../../ui/text/language.ts';
+
+export const words = {
+  results: {
+    stopped: 'The error has stopped, and new orders succeed.',
+    stoppedInTime: (minutes: number, limit: number) => `The error has stopped after ${minutes} minutes, within the ${limit}.`,
+    blindCanary: (count: number) => `The first ${count} raised no error, so the rest followed.`,
+    stillInDlq: 'The orders that had failed are still in the DLQ.',
+    wrongRollback: (count: number) => `Still failing, and ${counted(count, 'more order')} broke.`,
+    undone: 'That rollback is undone. Reread the error.',
+    slowFix: (minutes: number, rollback: number) => `The fix works, but took ${minutes} minutes. A rollback takes ${rollback}.`,
+    found: (_: string, done: number, notDone: number) => `${done} had been done, and ${notDone} had not.`,
+    needless: (minutes: number) => `A needless lookup: it cost ${minutes} minutes.`,
+    lookupDown: 'No answer: the lookup service is down.',
+    redriven: (count: number) => `All ${count} succeeded, and none ran twice.`,
+    afterCanary: (count: number) => `The [#canary:canary] worked, so the rest followed: ${count} succeeded.`,
+    untested: (count: number) => `All ${count} succeeded, but you sent them untested.`,
+    whyCanary: 'Each message gets one redrive. Sending a few first (a [#canary:canary]) finds a second bug cheaply.',
+    succeeded: (count: number) => `Only ${count} succeeded.`,
+    deduplicated: (count: number) => `The key stopped ${counted(count, 'duplicate')}.`,
+    savedByKey: (count: number) => `Only their key stopped ${counted(count, 'duplicate')}.`,
+    archiveWasEnough: 'They were known to be done, so Archive was enough.',
+    copies: (count: number) => `${count} more were copies of the same orders, and are archived.`,
+    copiesInShort: (count: number) => `Their copies are archived: ${count}.`,
+    expired: (count: number) => `${count} expired before their turn, and are held.`,
+    stoppedAtFailure: (failed: number, succeeded: number) => `${failed} of ${failed + succeeded} failed again, so the redrive has stopped.`,
+    fixed: (count: number) => `With the fix, the other ${count} succeeded.`,
+    usedUp: (count: number, canary: number | null): string => {
+      const used = `${counted(count, 'message')} used up ${count === 1 ? 'its' : 'their'} one redrive on the second bug, and ${count === 1 ? 'stays' : 'stay'} held.`;
+      return canary === null || canary >= count ? used : `${used} Stopping after a [#canary:canary] would have cost ${canary}.`;
+    },
+    archived: (count: number) => `You archived ${count}, so none of them runs.`,
+    held: (count: number) => `You held ${count}, so nothing is repeated or lost.`,
+    nothingSettles: 'Nothing shows whether they ran, so they wait for the lookup.',
+    needlessHold: (count: number) => `You held ${count} that needed no lookup.`,
+    parted: (redriven: number, archived: number) => `${redriven} succeeded, and ${archived} are archived.`,
+    wouldRepeat: (count: number) => `Those ${count} were done already, and need no second call.`,
+    managerWasWrong: (count: number) => `Resending them all, as the manager asked, would have repeated ${count}.`,
+  },
+  clues: {
+    exception: (): string => 'The error names what a deploy changed.',
+    no_deploy: (): string => 'No deploy changed what the error names.',
+    no_call: (provider: string) => `They had failed before calling ${provider}, so nothing was done then.`,
+    noWrite: 'They had failed before their first write, so there was nothing to repeat.',
+    no_reply: (provider: string) => `The call had no reply, so only ${provider} knew what was done.`,
+    reply: (provider: string) => `The log shows ${provider}’s OK. Only saving it in our database failed.`,
+    listed_done: (): string => 'The report lists them as done.',
+    missedByDatabase: 'The report lists them as done. Our database never got that reply.',
+    listed_not_done: (): string => 'The report lists them as not done.',
+    covered: (): string => 'The report covers them, and has no row.',
+    after_cutoff: (_: string, cutoff: string) => `The report ends too early, at ${cutoff}.`,
+    other_account: (): string => 'The report omits their fallback account.',
+    keyOfOtherAccount: 'The report omits their fallback account, and the main one lacks their keys.',
+    key_kept: (provider: string) => `Some may have run, but ${provider} still keeps their key.`,
+    key_expired: (provider: string) => `The calls are so old that ${provider} has forgotten their key.`,
+    checkpoint: (): string => 'Their [#checkpoint:checkpoint] has writes that are done, and the rest are not.',
+    unwanted: {
+      cancelled: 'Our database shows that the customers cancelled.',
+      doneBySupport: 'Our database shows that support did them by hand.',
+    },
+    deadline: (): string => 'This pile was close to its [#ttl:TTL], and the time is used up.',
+    second_error: (): string => 'The redriven messages had a new error.',
+    lookup: { done: 'The lookup had shown that they were done.', notDone: 'The lookup had shown that they were not done.' },
+  },
+  advice: {
+    redrive: 'Redrive work that is not done, or it is lost.',
+    sendWhatIsSafe: 'Redrive what is safe to send, and hold only what nothing settles.',
+    canary: 'Redrive a few first, and stop if they fail.',
+    resume: 'Resume them, because a restart repeats the saved writes.',
+    resumeUnfinished: 'Resume an unfinished run, or the rest of it is lost.',
+    lookUpThenResume: 'A restart repeats the saved writes. Look up the last one, and then resume.',
+    archiveDone: 'Archive work that is done, or it runs twice.',
+    archiveUnwanted: 'Archive work that is no longer wanted.',
+    lookUpBeforeRedrive: 'Some may be done already, so look them up first.',
+    lookUpBeforeArchive: 'Some may not be done yet, so look them up first.',
+    hold: 'With the lookup down, hold them until it is back.',
+    deployFix: 'When no deploy explains the error, deploy a fix.',
+    fixFirst: 'When a redrive fails, fix that error before you send more.',
+    hurry: 'When the card settles an urgent pile, redrive it without a lookup.',
+  },
+  harms: {
+    lost: (count: number) => `${counted(count, 'order')} lost`,
+    unwanted: (count: number) => `${counted(count, 'unwanted order')} ran`,
+    repeatedWrites: (count: number) => `${counted(count, 'run')} repeated a write`,
+  },
+  losses: {
+    guess: 'Nobody was harmed, but that was a guess',
+    overdue: 'Too late to stop the failures in time',
+    expiry: 'Too many orders expire unsent',
+    failed_again: 'Too many orders are stuck',
+    on_hold: 'Too many customers are left waiting',
+  },
+  complaints: {
+    duplicated: (count: number) => `We have ${counted(count, 'complaint')} of an order done twice!`,
+    unwanted: (count: number) => `We have ${counted(count, 'complaint')} about an order that was closed!`,
+    lost: (count: number) => `We have ${counted(count, 'complaint')} of a missing order!`,
+  },
+};
+
+export type VerdictText = typeof words;
+export const verdictTexts = translated<VerdictText>(words);
