@@ -203,3 +203,17 @@ test('the incident note says that its table counts operations, and has the debri
   await expect(note).toContainText(debriefWords.note.countsOperations);
   await expect(note).toContainText(`succeeded, ${archived} archived`);
 });
+
+test('on a low phone, every fact of a question is in view, and the DLQ has at most three piles', async ({ page, opened }) => {
+  await page.setViewportSize({ width: 360, height: 560 });
+  for (const variant of [SECOND_BUG, LOOKUP_DOWN]) {
+    await opened(variant);
+    for (let right = await rightAnswer(page); right; right = await rightAnswer(page)) {
+      if (await page.locator('[data-stage=question] [data-subject=group]').isVisible()) {
+        for (const fact of await page.locator('.fact:visible').all()) await expect(fact).toBeInViewport({ ratio: 0.98 });
+        expect(await page.locator('.pile').count()).toBeLessThanOrEqual(3);
+      }
+      await answer(page, [right]);
+    }
+  }
+});

@@ -15,10 +15,10 @@ import { piles } from './piles.ts';
 import { verdictTexts } from './verdict/words.en.ts';
 import { quizTexts } from './words.en.ts';
 
-/** Where the picture is too high, the card that a verdict cites comes before the clock. A loss is told in the clock's place. */
-function citesCard({ stage, player }: QuizContext): boolean {
+/** Where the picture is too high, the card comes before the clock. A loss is told in the clock's place. */
+function isCardFirst({ stage, player }: QuizContext): boolean {
   const isAboutCard = stage.type === 'question' || stage.type === 'verdict';
-  return isAboutCard && player.isAtEnd && stage.verdict !== undefined && !stage.verdict.loss;
+  return isAboutCard && player.isAtEnd && !stage.verdict?.loss;
 }
 
 function lossLine({ loss, duplicated, lost, unwanted, question }: QuizVerdict, { language }: QuizContext): TemplateResult {
@@ -100,7 +100,7 @@ function card(question: QuizQuestion, verdict: QuizVerdict | undefined, context:
   // A lookup that was down has settled nothing, and the question is still open.
   const isWithheld = context.stage.type === 'question' && context.screen.provider.has_lookup_failed;
   const clue = context.player.isAtEnd && !isWithheld ? verdict?.clue : undefined;
-  return html`<section class="quiz-card" data-subject=${question.subject} aria-labelledby="group-name" tabindex="-1" ${keepInView(citesCard(context))}>
+  return html`<section class="quiz-card" data-subject=${question.subject} aria-labelledby="group-name" tabindex="-1" ${keepInView(isCardFirst(context))}>
     ${question.failed_message ? failedCard(question, context) : groupFacts(question, clue, context)}
   </section>`;
 }
@@ -126,7 +126,7 @@ function subject(context: QuizContext): unknown {
 export function quizFrame(context: QuizContext, content: unknown): TemplateResult {
   const loss = reportedLoss(context);
   const { stage, player } = context;
-  return html`<div class="card quiz" data-drill=${context.screen.drill} data-stage=${stage.type} @click=${player.onTap} ${keepInView(!citesCard(context))}>
+  return html`<div class="card quiz" data-drill=${context.screen.drill} data-stage=${stage.type} @click=${player.onTap} ${keepInView(!isCardFirst(context))}>
     ${loss ? lossLine(loss, context) : clockLine(context)}${piles(context)}${content}
   </div>`;
 }

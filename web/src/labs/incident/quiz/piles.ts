@@ -67,9 +67,10 @@ function undecidedPiles(context: QuizContext): Pile[] {
 }
 
 /** Where there is no room for every pile, those that come later are drawn as one. */
-function fitted(all: Pile[], { isNarrow, stage, language }: QuizContext): Pile[] {
+function fitted(all: Pile[], context: QuizContext): Pile[] {
+  const { isNarrow, stage, language } = context;
   const later = all.filter(({ isOpen }) => !isOpen);
-  const hasRoom = all.length <= MAX_PILES[isNarrow ? 'narrow' : 'wide'] || stage.type === 'evidence';
+  const hasRoom = all.length + heldPiles(context).length <= MAX_PILES[isNarrow ? 'narrow' : 'wide'] || stage.type === 'evidence';
   if (hasRoom || later.length === all.length || later.length < 2) return all;
   const messages = later.reduce((sum, pile) => sum + pile.messages, 0);
   const rest = { key: 'later', messages, caption: quizTexts[language].piles.later, isOpen: false };
