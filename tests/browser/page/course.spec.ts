@@ -97,6 +97,7 @@ async function expectGraded(page: Page, marks: number): Promise<void> {
   await page.goto('./teach.html#codes');
   await page.getByRole('textbox', { name: gradebook.field }).fill(await copied());
   await page.getByRole('button', { name: gradebook.grade, exact: true }).click();
+  await page.getByRole('button', { name: gradebook.assign.askBonus.no, exact: true }).click();
   await expect(page.getByRole('row', { name: 'มาลี' }).getByRole('cell').first()).toHaveText(String(marks));
 }
 

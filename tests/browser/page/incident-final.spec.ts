@@ -188,6 +188,7 @@ for (const language of ['th', 'en'] as const) {
               await expect(part, `${variant}, before ${right}`).toBeInViewport({ ratio: 0.98 });
             await answer(page, [pick([right, right, ...open.filter((it) => it === 'look_up' || it === 'deploy_fix')])]);
           }
+          await expectStopFits(page);
         }
       });
     });

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Debrief, Handover } from '../../../core/types/incident.ts';
 import { dock } from '../../../ui/shell/dock.ts';
+import { keepInView } from '../../../ui/shell/stop-layout.ts';
 import { links } from '../console/links.ts';
 import { isFullDrill } from '../context.ts';
 import { summaryDockStyles, verdictLine } from '../debrief/summary.ts';
@@ -30,7 +31,7 @@ function numbers(debrief: Debrief, context: QuizContext): TemplateResult {
   const best = best_minutes ?? elapsed;
   const minutes = (label: string, value: number): TemplateResult =>
     html`<dt>${label}</dt><dd><i .style=${`width: ${(BAR_WIDTH * value) / Math.max(elapsed, best)}%`}></i> <b>${words.minutes(value)}</b></dd>`;
-  return html`<section class="quiz-ending">
+  return html`<section class="quiz-ending" ${keepInView()}>
     <h3 class="verdict passed ${totals.in_dlq > 0 ? 'unfinished' : ''}" tabindex="-1">${totals.in_dlq > 0 ? words.withRest(totals.in_dlq) : words.headline}</h3>
     <p>${words.totals(totals)}</p>
     <dl>${minutes(words.yours, elapsed)}${minutes(words.best, best)}</dl>

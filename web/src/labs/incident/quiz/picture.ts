@@ -126,7 +126,8 @@ function subject(context: QuizContext): unknown {
 export function quizFrame(context: QuizContext, content: unknown): TemplateResult {
   const loss = reportedLoss(context);
   const { stage, player } = context;
-  return html`<div class="card quiz" data-drill=${context.screen.drill} data-stage=${stage.type} @click=${player.onTap} ${keepInView(!isCardFirst(context))}>
+  const isWhole = stage.type !== 'ending' && !isCardFirst(context);
+  return html`<div class="card quiz" data-drill=${context.screen.drill} data-stage=${stage.type} @click=${player.onTap} ${keepInView(isWhole)}>
     ${loss ? lossLine(loss, context) : clockLine(context)}${piles(context)}${content}
   </div>`;
 }

@@ -307,6 +307,10 @@ const piles = css`
   .wide .quiz > .piles {
     --below-piles: 26rem;
   }
+  /* The ending has the same numbers, and its handover note needs the height. */
+  .narrow .quiz:has(.handover) > .piles {
+    display: none;
+  }
   /* The story column has the brief. */
   .quiz > .piles:last-child {
     flex: 1 0 auto;
