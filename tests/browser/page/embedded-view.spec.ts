@@ -71,6 +71,9 @@ const answers: Record<string, Step[]> = {
   'ten-thousand-letters': ['[data-cause]', ...['8', '3', '5'].map((rate) => fill('.rate input', rate))],
 };
 
+/** An earlier drill has only the console. */
+const CONSOLE_DRILL: Attributes = { lab: 'incident', start: 'payments-7' };
+
 /** Reads the evidence, redrives everything, and gets the debrief. */
 const drillSteps: Step[] = [
   ...['start', 'read-logs', 'switch-pane'].map(action),
@@ -82,7 +85,7 @@ const drillSteps: Step[] = [
 
 function stepsOf({ lab = '', level = '' }: Attributes): Step[] | undefined {
   if (lab === 'code') return [action('check'), fill('.cm-content', solutionOf(level)), action('check')];
-  return lab === 'incident-v2' ? drillSteps : answers[level];
+  return lab === 'incident' ? drillSteps : answers[level];
 }
 
 function embedsOf({ page: lab, entries = [''], decisions }: Stop): Attributes[] {
@@ -101,13 +104,13 @@ async function walkQuiz(frame: Frame, name: string): Promise<void> {
     await expectOneView(frame, `${name} after press ${++count}`);
   };
   await passQuiz(frame, { until: 'look_up', operate });
-  await answer(frame, ['redrive', 'retry'], operate);
+  await answer(frame, [name.includes('agent-v2') ? 'resume' : 'redrive', 'retry'], operate);
   await passQuiz(frame, { operate });
 }
 
 async function walkEmbed(frame: Frame, attributes: Attributes, name: string): Promise<void> {
   await expect(frame.getByRole('alert').filter({ hasText: /\S/ })).toHaveCount(0);
-  const isQuiz = /^(first-incident-v2|missing-row)-/.test(attributes['start'] ?? '');
+  const isQuiz = attributes['lab'] === 'incident-v2';
   const steps = isQuiz ? [] : stepsOf(attributes);
   await walk(frame, name, steps ? 0 : MAX_PRESSES);
   if (isQuiz) await walkQuiz(frame, name);
@@ -118,7 +121,7 @@ async function walkEmbed(frame: Frame, attributes: Attributes, name: string): Pr
   await expect(forward(frame.locator('dlq-lab'))).toHaveAttribute('data-action', /again|next-entry|replay|open-hand-in/);
 }
 
-const embeds = Object.values(path).flat().flatMap(embedsOf);
+const embeds = [...Object.values(path).flat().flatMap(embedsOf), CONSOLE_DRILL];
 
 for (const host of hosts) {
   for (const lab of new Set(embeds.map((it) => it['lab']))) {
