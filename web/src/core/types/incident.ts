@@ -768,7 +768,7 @@ export type QuizQuestion = {
   is_last_chance: boolean;
 };
 
-/** The last three add up to the first. */
+/** `succeeded`, `archived` and `in_dlq` add up to `dead_lettered`. */
 export type QuizTotals = {
   /** Every message that reached the DLQ. */
   dead_lettered: number;

@@ -6,7 +6,7 @@ use crate::play::world::{Place, World};
 use crate::quiz::solution::Need;
 use serde::Serialize;
 
-/// The last three add up to the first.
+/// `succeeded`, `archived` and `in_dlq` add up to `dead_lettered`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct QuizTotals {

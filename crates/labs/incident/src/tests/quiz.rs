@@ -177,16 +177,17 @@ fn random_answers_reach_an_ending_with_the_judges_numbers() {
     assert!(final_passes < 3 * SEEDS / 100);
 }
 
-/// How many variants of the final a habit passes. It gives the first of its answers that is on offer, and else the right one.
+/// Gives the first of a habit's answers that is on offer, and else the right one.
+fn play_with_habit(variant: Variant, habit: &[QuizAnswer]) -> Vec<Played> {
+    play(&Run::new(variant), |run, choice| {
+        let on_offer = habit.iter().copied().find(|it| choice.answers.contains(it));
+        on_offer.unwrap_or_else(|| run.right_answer(choice))
+    })
+}
+
+/// How many variants of the final a habit passes.
 fn passes_of(habit: &[QuizAnswer]) -> usize {
-    let pick = |run: &Run, choice: &Choice| {
-        habit
-            .iter()
-            .copied()
-            .find(|it| choice.answers.contains(it))
-            .unwrap_or_else(|| run.right_answer(choice))
-    };
-    let passes = |variant: &Variant| end(&play(&Run::new(*variant), pick)).is_passed();
+    let passes = |variant: &Variant| end(&play_with_habit(*variant, habit)).is_passed();
     let count = variants(&[DrillId::PaymentsV2], SEEDS).filter(passes).count();
     println!("{habit:?} passes {count} of {SEEDS} variants of the final");
     count
@@ -217,7 +218,8 @@ fn explore(run: &Run, visit: &mut impl FnMut(&Played)) {
 
 #[test]
 fn in_a_short_drill_only_harm_closes_the_incident_early() {
-    for variant in variants(&SHORT_DRILLS, 200) {
+    for variant in variants(&SHORT_DRILLS, SEEDS) {
+        let (mut passes, mut best_minutes) = (Vec::new(), None);
         explore(&Run::new(variant), &mut |played| {
             judge(played);
             let Played { verdict, after, .. } = played;
@@ -225,26 +227,40 @@ fn in_a_short_drill_only_harm_closes_the_incident_early() {
             let is_finished = ids_in(after, Place::Quarantined).is_empty();
             assert_eq!(after.world.is_closed, is_harmful || is_finished, "{:?}", after.link());
             assert_eq!(after.is_passed(), is_finished && !is_harmful, "{:?}", after.link());
+            if after.is_passed() {
+                passes.push(after.console().elapsed());
+                best_minutes =
+                    best_minutes.or_else(|| QuizHistory::of(after, false).unwrap().quiz(after).best_minutes);
+            }
         });
+        let fewest = passes.into_iter().min();
+        assert!(fewest.is_some() && fewest == best_minutes, "{variant}: {fewest:?}, {best_minutes:?}");
     }
 }
 
+fn judge_link(Played { turn, verdict, after }: &Played) {
+    let is_shuffled = is_shuffled(after.variant());
+    let mut answered = Run::open(&turn.before.link().unwrap()).unwrap();
+    let mut history = QuizHistory::of(&answered, is_shuffled).unwrap();
+    history.answer(&mut answered, turn.answer).unwrap();
+    assert_eq!(answered, *after);
+    let reopened = Run::open(&after.link().unwrap()).unwrap();
+    let quiz = QuizHistory::of(&reopened, is_shuffled).unwrap().quiz(&reopened);
+    assert_eq!(quiz, history.quiz(&answered));
+    let question = after.choice(is_shuffled).and_then(|it| after.question(&it, is_shuffled));
+    assert_eq!((quiz.question, quiz.verdict.as_ref()), (question, Some(verdict)));
+    assert!(QuizHistory::of(after, !is_shuffled).is_some(), "another browser has the other order");
+    let replayed = Run::from_steps(after.variant(), &after.steps().unwrap()).unwrap();
+    assert_eq!(replayed.is_passed(), after.is_passed());
+}
+
 #[test]
-fn every_link_reopens_at_its_question() {
+fn every_link_reopens_at_its_question_and_every_code_replays_in_the_console() {
+    for variant in variants(&SHORT_DRILLS, 25) {
+        explore(&Run::new(variant), &mut judge_link);
+    }
     for variant in variants(DRILLS, 60) {
-        let is_shuffled = is_shuffled(variant);
-        for Played { turn, verdict, after } in play_at_random(variant, 70) {
-            let mut answered = Run::open(&turn.before.link().unwrap()).unwrap();
-            let mut history = QuizHistory::of(&answered, is_shuffled).unwrap();
-            history.answer(&mut answered, turn.answer).unwrap();
-            assert_eq!(answered, after);
-            let reopened = Run::open(&after.link().unwrap()).unwrap();
-            let quiz = QuizHistory::of(&reopened, is_shuffled).unwrap().quiz(&reopened);
-            assert_eq!(quiz, history.quiz(&answered));
-            let question = after.choice(is_shuffled).and_then(|it| after.question(&it, is_shuffled));
-            assert_eq!((quiz.question, quiz.verdict), (question, Some(verdict)));
-            assert!(QuizHistory::of(&after, !is_shuffled).is_some(), "another browser has the other order");
-        }
+        play_at_random(variant, 70).iter().for_each(judge_link);
     }
 }
 
@@ -342,11 +358,7 @@ fn a_near_ttl_comes_first_in_either_order() {
 fn a_rollback_closes_the_incident_only_after_a_warning() {
     let mut closed = 0;
     for variant in variants(&[DrillId::PaymentsV2], 100) {
-        let pick = |run: &Run, choice: &Choice| match choice.subject {
-            Subject::Cause => choice.answers[0],
-            _ => run.right_answer(choice),
-        };
-        let played = play(&Run::new(variant), pick);
+        let played = play_with_habit(variant, &[0, 1, 2].map(|deploy| QuizAnswer::RollBack { deploy }));
         for (asked, Played { verdict, .. }) in
             played.iter().enumerate().filter(|it| it.1.turn.choice.subject == Subject::Cause)
         {
@@ -362,11 +374,7 @@ fn a_rollback_closes_the_incident_only_after_a_warning() {
 fn sending_the_rest_costs_more_than_the_canary_did() {
     let mut compared = 0;
     for variant in variants(&[DrillId::PaymentsV2], 100) {
-        let pick = |run: &Run, choice: &Choice| match choice.subject {
-            Subject::SecondFailure => QuizAnswer::SendRest,
-            _ => run.right_answer(choice),
-        };
-        let played = play(&Run::new(variant), pick);
+        let played = play_with_habit(variant, &[QuizAnswer::SendRest]);
         for Played { turn, verdict, .. } in played.iter().filter(|it| it.turn.answer == QuizAnswer::SendRest)
         {
             assert_eq!(verdict.canary_cost, Some(turn.before.world.count_in(Place::Held)), "{variant}");
