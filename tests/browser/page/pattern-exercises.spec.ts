@@ -49,7 +49,51 @@ for (const file of readdirSync(FOLDER)) {
       `dlq1.${name}.1.${solution.steps}.${solution.said}.`,
     );
   });
+
+  test(`in ${name}, an option is called sound only if the solution’s other answers then pass`, async ({ page, opened }) => {
+    const choices = (solution.said ?? '').split('_').slice(1);
+    const rightOption = page.locator(choices.map((choice) => `[data-option=${choice}]`).join());
+    const openAt = async (question: number): Promise<void> => {
+      await opened(name);
+      await control(page, 'step').or(page.locator('.design-options, .guarantees, [data-action=change-answer]')).first().waitFor();
+      await page.evaluate(() => [localStorage, sessionStorage].map((storage) => storage.clear()));
+      await opened(name);
+      await reproduce(page, solution.steps ?? '');
+      for (let answered = 0; answered < question; answered++) {
+        await rightOption.press('Enter');
+        await press(page, 'next-question');
+      }
+    };
+    for (const question of choices.keys()) {
+      await openAt(question);
+      const options = await page.locator('[data-option]').evaluateAll((all) => all.map((it) => it.dataset['option'] ?? ''));
+      for (const option of options.filter((it) => !choices.includes(it))) {
+        await openAt(question);
+        await press(page, option);
+        await expect(feedback(page)).toHaveText(/\S/);
+        if ((await control(page, 'change-answer').count()) > 0) continue;
+        while ((await control(page, 'next-question').count()) > 0) {
+          await press(page, 'next-question');
+          await rightOption.press('Enter');
+        }
+        await expect(feedback(page), option).toContainText('Solved.');
+      }
+    }
+  });
 }
+
+test('no answer is called sound while an earlier one is wrong', async ({ page, opened }) => {
+  await opened('outbox-relay');
+  await reproduce(page, 's3~x');
+  await press(page, 'relay-publishes-first', 'next-question', 'dedup');
+  await page.locator('[data-setting=publishing]').click();
+  await press(page, 'commit-then-publish');
+  await page.locator('[data-setting=consumer]').click();
+  await press(page, 'no-dedup');
+  await expect(feedback(page)).toHaveClass(/held/);
+  await press(page, 'change-answer');
+  await expect(control(page, 'relay-publishes-first')).toBeVisible();
+});
 
 test('each answer of the relay plays the run that still fails, and the last one the skipped duplicate', async ({ page, opened }) => {
   const parcels = page.locator('.headline .figure');
@@ -91,9 +135,9 @@ test('an earlier choice can be changed, and a last answer that fails shows every
 test('a safe design above its limit leads back to the choice that costs too much', async ({ page, opened }) => {
   await opened('rebalance-batch');
   await reproduce(page, 's2~r');
-  await press(page, 'each-record', 'next-question', 'idempotent-handler');
+  await press(page, 'each-record');
   await expect(feedback(page)).toContainText('it takes six commits');
-  await press(page, 'change-answer', 'after-batch');
+  await press(page, 'change-answer', 'after-batch', 'next-question', 'idempotent-handler');
   await expect(feedback(page)).toContainText('Solved.');
   await expect(codeField(page)).toHaveValue(/^dlq1\.rebalance-batch\./);
 });
@@ -103,8 +147,9 @@ test.describe('in motion', () => {
 
   test('an answer’s verdict comes after its run', async ({ page, opened }) => {
     await opened('outbox-relay');
-    await reproduce(page, 's3~x');
+    // Before anything plays: a held clock cannot cancel a timer of the real one.
     await new Lab(page, 'en').holdTime();
+    await reproduce(page, 's3~x');
     await press(page, 'relay-publishes-first');
     await expect(page.locator('.dock.pending')).toBeVisible();
     await page.clock.runFor(4900);

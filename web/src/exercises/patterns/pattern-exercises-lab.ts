@@ -31,8 +31,6 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
   #start = { link: '' };
   /** The steps that reproduced the failure, and the design that is on screen. */
   #submission = { steps: '', said: '' };
-  /** The latest answer. */
-  #choice: Choice | undefined;
 
   protected async load(): Promise<Levels<PatternExercise>> {
     this.#engine = await loadEngine();
@@ -66,11 +64,12 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
     this.#save(name);
   }
 
-  #onAnswer(name: string, choice: Choice, link: string, isLast: boolean): void {
-    this.#choice = choice;
+  #onAnswer({ name, level }: Named<PatternExercise>, link: string, laterChoices: Choice[]): void {
     this.#submission.said = this.#engine.done(name, link)?.said ?? this.#submission.said;
     this.grade = this.#engine.grade(name, this.#submission);
-    this.progress = isLast || this.grade.passed ? 'checked' : 'answered';
+    const faultyChoice = this.#faultyChoice(level);
+    if (laterChoices.length === 0 || this.grade.passed) this.progress = 'checked';
+    else this.progress = faultyChoice && laterChoices.includes(faultyChoice) ? 'sound' : 'wrong';
     this.#save(name);
     if (this.grade.code) this.pass(name, this.grade.code);
   }
@@ -81,15 +80,15 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
     return condition && 'uses' in condition ? (condition.uses as Choice) : undefined;
   }
 
-  #stateOf({ name, level }: Named<PatternExercise>): ExerciseState {
+  #stateOf(exercise: Named<PatternExercise>): ExerciseState {
     return {
       phase: this.progress,
-      faultyChoice: this.#faultyChoice(level),
+      faultyChoice: this.#faultyChoice(exercise.level),
       onAsk: () => {
         this.progress = 'asking';
-        this.#save(name);
+        this.#save(exercise.name);
       },
-      onAnswer: (choice, link, isLast) => this.#onAnswer(name, choice, link, isLast),
+      onAnswer: (link, laterChoices) => this.#onAnswer(exercise, link, laterChoices),
     };
   }
 
@@ -106,14 +105,12 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
     const isChecked = progress === 'checked';
     // A design's goals are met only once it has been checked.
     const goals = level.goal.map((goal, index) => (isChecked || 'reproduces' in goal) && (grade?.goals[index] ?? false));
-    // After a sound answer, the explanation is about what a later question has to fix.
-    const isSound = progress === 'answered' && this.#choice !== this.#faultyChoice(level);
     return {
       grade: grade && { ...grade, goals, passed: isChecked && grade.passed, code: isChecked ? grade.code : null },
       goals: level.goal.map((goal) => this.#describe(goal)),
       hasOwnReset: true,
       due: progress === 'reproduce' ? undefined : '',
-      judging: isSound ? patternStories[this.language][name]?.wrong[grade?.distractor ?? ''] : undefined,
+      judging: progress === 'sound' ? patternStories[this.language][name]?.wrong[grade?.distractor ?? ''] : undefined,
       isUntried: progress === 'reproduce' || progress === 'asking',
       refusal: levelsTexts[this.language].notAllowed,
     };

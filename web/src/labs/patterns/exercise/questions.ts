@@ -42,7 +42,7 @@ export function questionWith(screen: Screen, choice: Choice | undefined): number
   return Math.max(0, index);
 }
 
-export const selectedOf = ({ choices }: SettingView): Choice | undefined => choices.find(({ is_selected }) => is_selected)?.name;
+const selectedOf = ({ choices }: SettingView): Choice | undefined => choices.find(({ is_selected }) => is_selected)?.name;
 
 export function optionList({ name, choices }: SettingView, choose: (choice: ChoiceView) => void, words: PatternsText): TemplateResult {
   const button = (choice: ChoiceView): TemplateResult =>

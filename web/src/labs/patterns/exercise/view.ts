@@ -1,7 +1,7 @@
 // A messaging pattern inside an exercise: reproduce a failure by hand, and then answer one design question at a time.
 import { html, nothing, type TemplateResult } from 'lit';
 import { isRefused } from '../../../core/refused.ts';
-import type { ChoiceView, SettingView } from '../../../core/types/patterns.ts';
+import type { ChoiceView } from '../../../core/types/patterns.ts';
 import type { Controls } from '../../../ui/shell/control-bar.ts';
 import { dock, dockOutlet } from '../../../ui/shell/dock.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
@@ -14,7 +14,7 @@ import { PatternsRun } from '../patterns-run.ts';
 import { failuresOf, result } from '../result.ts';
 import { counterexampleOf, endOf, type Run } from '../run.ts';
 import type { ExerciseState } from './phase.ts';
-import { answerList, optionList, optionListStyles, questionsOf, questionWith, selectedOf } from './questions.ts';
+import { answerList, optionList, optionListStyles, questionsOf, questionWith } from './questions.ts';
 
 export class PatternsExercise extends PatternsRun {
   readonly #state: () => ExerciseState;
@@ -62,24 +62,22 @@ export class PatternsExercise extends PatternsRun {
     this.lab.focusControls();
   };
 
-  readonly #answer = ({ name, link }: ChoiceView): void => {
+  readonly #answer = ({ link }: ChoiceView): void => {
     this.#answered = Math.max(this.#answered, this.#index + 1);
-    this.#state().onAnswer(name, link, this.#index === this.screen.settings.length - 1);
+    const later = questionsOf(this.screen).slice(this.#index + 1);
+    const laterChoices = later.flatMap(({ choices }) => choices.map(({ name }) => name));
+    this.#state().onAnswer(link, laterChoices);
     this.change((engine) => this.#evidenceFor(engine, link), 0);
     this.lab.focusControls();
   };
 
-  /** After an answer that is itself the fault, the way on is another answer. */
-  #waysOn(setting: SettingView): Controls {
+  #waysOn(): Controls {
     const { phase, faultyChoice } = this.#state();
     const words = this.words.exercise;
-    if (phase === 'checked') {
-      const run = (): void => this.#ask(questionWith(this.screen, faultyChoice));
-      return { forward: faultyChoice && { name: 'change-answer', label: words.changeAnswer, run } };
-    }
-    const again = { name: 'change-answer', label: words.chooseAgain, run: () => this.#ask(this.#index) };
-    const next = { name: 'next-question', label: words.next, run: () => this.#ask(this.#index + 1) };
-    return selectedOf(setting) === faultyChoice ? { forward: again } : { forward: next };
+    if (phase === 'sound') return { forward: { name: 'next-question', label: words.next, run: () => this.#ask(this.#index + 1) } };
+    const faulty = questionWith(this.screen, faultyChoice);
+    const label = phase === 'wrong' && faulty === this.#index ? words.chooseAgain : words.changeAnswer;
+    return { forward: faultyChoice && { name: 'change-answer', label, run: () => this.#ask(faulty) } };
   }
 
   #dock(): unknown {
@@ -91,9 +89,8 @@ export class PatternsExercise extends PatternsRun {
       return dock(said, resultCount, stepControls(screen, 'reproduce', this.commands, words, lab.text), lab.text);
     }
     if (phase !== 'asking') {
-      const isSound = phase === 'answered' && selectedOf(setting) !== this.#state().faultyChoice;
-      const said = isSound ? ({ code: '', verdict: words.exercise.sound, words: '', tone: 'good', isPartial: true } as const) : undefined;
-      return dock(said, resultCount, this.#waysOn(setting), lab.text, { isPending: player.isPlaying });
+      const sound = { code: '', verdict: words.exercise.sound, words: '', tone: 'good', isPartial: true } as const;
+      return dock(phase === 'sound' ? sound : undefined, resultCount, this.#waysOn(), lab.text, { isPending: player.isPlaying });
     }
     const failure = { code: '', words: failuresOf(screen, words).join(' '), tone: '' } as const;
     const due = `${words.exercise.position(this.#index + 1, screen.settings.length)} ${words.exercise.questions[setting.name]}`;
