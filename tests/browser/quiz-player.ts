@@ -73,9 +73,9 @@ export async function passQuiz(scope: Scope, { until = '', operate = pressEnter 
 }
 
 /** Redrives the group that needs a lookup, which duplicates some of its work. */
-export async function failQuiz(scope: Scope): Promise<void> {
-  await passQuiz(scope, { until: 'look_up' });
-  await answer(scope, [(await scope.locator('[data-option=resume]').count()) > 0 ? 'resume' : 'redrive']);
+export async function failQuiz(scope: Scope, operate = pressEnter): Promise<void> {
+  await passQuiz(scope, { until: 'look_up', operate });
+  await answer(scope, [(await scope.locator('[data-option=resume]').count()) > 0 ? 'resume' : 'redrive'], operate);
 }
 
 /** For a test of the console: a run that could be shown as questions opens in them. */

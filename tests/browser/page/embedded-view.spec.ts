@@ -11,7 +11,7 @@ import { type Attributes, embed, embedNext, expectOneView, hosts } from '../embe
 import { codeField, forward, handIn, pick } from '../exercise.ts';
 import { whole } from '../lab.ts';
 import { serveCourse, versions } from '../lms.ts';
-import { answer, passQuiz } from '../quiz-player.ts';
+import { answer, failQuiz, passQuiz } from '../quiz-player.ts';
 import { windows } from '../stop-window.ts';
 
 test.use({ viewport: windows.phone });
@@ -103,8 +103,8 @@ async function walkQuiz(frame: Frame, name: string): Promise<void> {
     await control.dispatchEvent('click');
     await expectOneView(frame, `${name} after press ${++count}`);
   };
-  await passQuiz(frame, { until: 'look_up', operate });
-  await answer(frame, [name.includes('agent-v2') ? 'resume' : 'redrive', 'retry'], operate);
+  await failQuiz(frame, operate);
+  await answer(frame, ['retry'], operate);
   await passQuiz(frame, { operate });
 }
 

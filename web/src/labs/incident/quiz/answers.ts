@@ -5,9 +5,7 @@ import { withoutMarks } from '../../../ui/picture/cast.ts';
 import { evidenceTexts } from '../evidence/words.en.ts';
 import { jobOf } from '../providers.ts';
 import type { QuizContext } from './context.ts';
-import { quizTexts } from './words.en.ts';
-
-type Labels = readonly [name: string, meaning: string];
+import { type Labels, quizTexts } from './words.en.ts';
 
 function labels(answer: QuizAnswer, question: QuizQuestion, { screen, words, language }: QuizContext): Labels {
   const { answers } = quizTexts[language];

@@ -13,7 +13,7 @@ import { timeBar } from '../time-bar.ts';
 import { type QuizContext, reportedLoss } from './context.ts';
 import { piles } from './piles.ts';
 import { verdictTexts } from './verdict/words.en.ts';
-import { quizTexts } from './words.en.ts';
+import { type Labels, quizTexts } from './words.en.ts';
 
 /** Where the picture is too high, the card comes before the clock. A loss is told in the clock's place. */
 function isCardFirst({ stage, player }: QuizContext): boolean {
@@ -59,7 +59,7 @@ function wholeReport({ cutoff }: CardReport, context: QuizContext): TemplateResu
 /** Each source is ticked as it arrives. */
 function sources(hasAsked: boolean, { language, player }: QuizContext): TemplateResult {
   const { evidence } = quizTexts[language];
-  const source = (icon: 'database' | 'bank', [name, meaning]: readonly [string, string], hasArrived: boolean): TemplateResult =>
+  const source = (icon: 'database' | 'bank', [name, meaning]: Labels, hasArrived: boolean): TemplateResult =>
     html`<li class=${hasArrived ? 'arrived' : ''}>${cast(icon, 32)}<p><b>${name}${hasArrived ? ' ✓' : ''}</b> ${meaning}</p></li>`;
   return html`<section class="quiz-card" aria-label=${evidence.title} tabindex="-1">
     <ul class="evidence-sources">${source('database', evidence.database, hasAsked)}${source('bank', evidence.report, hasAsked && player.isAtEnd)}</ul>

@@ -3,7 +3,7 @@ import type { QuizTotals } from '../../../core/types/incident.ts';
 import { counted } from '../../../ui/text/counted.ts';
 import { translated } from '../../../ui/text/language.ts';
 
-type Labels = [name: string, meaning: string];
+export type Labels = [name: string, meaning: string];
 
 export const words = {
   managerRequest: 'Customers are waiting. Just resend whatever is not in the report.',
