@@ -52,7 +52,7 @@ const outbox: Adapter = ({ number, screen }, words) => {
     published: arrow(senderOf(screen), 'broker', words.publish(id), message),
     marked_sent: arrow('relay', 'database', words.markSent, record(things.sent)),
     shipped: arrow('broker', 'consumer', words.deliver(id), { kind: 'parcel', text: things.parcel, tone: toneOf(screen, 'shipments') }),
-    duplicate_skipped: arrow('broker', 'consumer', words.deliver(id), note(words.known, 'good')),
+    duplicate_skipped: { ...arrow('broker', 'consumer', words.deliver(id), note(words.known, 'good')), labelBeside: 'consumer' },
     service_crashed: crashed,
     relay_crashed: crashed,
   };
