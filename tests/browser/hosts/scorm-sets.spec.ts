@@ -62,6 +62,20 @@ for (const scorm of versions) {
     expect(elsewhere.said.filter((line) => !line.includes('GL Driver Message'))).toEqual([]);
   });
 
+  test(`SCORM ${scorm.version}: on a phone, every drill is passed by its questions, and raises the score`, async ({ page, elsewhere }) => {
+    await page.setViewportSize(windows.phone);
+    const sco = await (await serveCourse(page, elsewhere, scorm, 'incident-v2'))('learner-a', '');
+    const drills = ['first-incident-v2', 'missing-row', 'payments-v2', 'expired-keys', 'agent-v2'];
+    for (const [index, drill] of drills.entries()) {
+      await sco.locator('dlq-lab').evaluate((lab, start) => lab.setAttribute('start', start), drill);
+      await expect(sco.locator('[data-action=start]')).toBeVisible();
+      await passQuiz(sco);
+      await expect.poll(() => recordIn(page), drill).toMatchObject(scorm.grade(20 * (index + 1)));
+    }
+    const codes: string[] = (await recordIn(page)).suspend_data.split('\n');
+    expect(codes.map((code) => code.split('.')[1]).sort()).toEqual(drills.toSorted());
+  });
+
   test(`SCORM ${scorm.version}: a failed save shows the codes until a retry succeeds, and Thai is remembered`, async ({
     page,
     elsewhere,
@@ -133,21 +147,6 @@ test('in Moodle’s player, each DLQ exercise opens with an input in view if it 
       expect(input ? input.y + input.height / 2 : 0, `${name} at ${width}`).toBeLessThan(dock?.y ?? 0);
     }
   }
-});
-
-test('on a phone, every drill of the package is passed by its questions, and raises the score', async ({ page, elsewhere }) => {
-  const [scorm] = versions;
-  await page.setViewportSize(windows.phone);
-  const sco = await (await serveCourse(page, elsewhere, scorm, 'incident-v2'))('learner-a', '');
-  const drills = ['first-incident-v2', 'missing-row', 'payments-v2', 'expired-keys', 'agent-v2'];
-  for (const [index, drill] of drills.entries()) {
-    await sco.locator('dlq-lab').evaluate((lab, start) => lab.setAttribute('start', start), drill);
-    await expect(sco.locator('[data-action=start]')).toBeVisible();
-    await passQuiz(sco);
-    await expect.poll(() => recordIn(page), drill).toMatchObject(scorm.grade(20 * (index + 1)));
-  }
-  const codes: string[] = (await recordIn(page)).suspend_data.split('\n');
-  expect(codes.map((code) => code.split('.')[1]).sort()).toEqual(drills.toSorted());
 });
 
 test('the triage package says that every case counts, and calls none optional', async ({ page, elsewhere }) => {
