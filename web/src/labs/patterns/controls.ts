@@ -4,7 +4,6 @@ import type { Screen } from '../../core/types/patterns.ts';
 import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
 import { bolt } from '../../ui/signs.ts';
 import type { Text } from '../../ui/text/en.ts';
-import type { ExercisePhase } from './exercise/phase.ts';
 import { BEFORE_REBALANCE, FIXED_REBALANCE } from './links.ts';
 import { counterexampleOf, isBroken } from './run.ts';
 import type { PatternsText } from './words.en.ts';
@@ -30,18 +29,8 @@ export function forward(screen: Screen, { play, finish }: Commands, words: Patte
   return isGuided && isBroken(screen) ? show(words.showFix, FIXED_REBALANCE) : undefined;
 }
 
-export function stepControls(
-  screen: Screen,
-  exercise: ExercisePhase | undefined,
-  commands: Commands,
-  words: PatternsText,
-  text: Text,
-): Controls {
-  const hasStarted = screen.log.length > 0;
-  const isRunning = !screen.is_finished;
-  const hasMissedFailure = exercise === 'reproduce' && !isRunning;
+export function stepControls(screen: Screen, commands: Commands, words: PatternsText): Controls {
   return {
-    forward: hasMissedFailure ? { name: 'again', label: text.actions.again, run: commands.reset } : undefined,
     actions: screen.faults
       .filter(({ fault }) => fault !== 'crash')
       .map(({ fault, action, is_enabled }) => ({
@@ -50,9 +39,8 @@ export function stepControls(
         isEnabled: is_enabled,
         run: () => commands.act(action),
       })),
-    play: exercise && { run: commands.finish, isPlaying: false, isEnabled: isRunning && hasStarted },
-    step: { run: () => commands.act('s'), isEnabled: isRunning, isPrimary: exercise === 'reproduce' && isRunning },
-    undo: { run: commands.undo, isEnabled: hasStarted },
+    step: { run: () => commands.act('s'), isEnabled: !screen.is_finished },
+    undo: { run: commands.undo, isEnabled: screen.log.length > 0 },
     reset: { run: commands.reset },
   };
 }

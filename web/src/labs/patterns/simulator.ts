@@ -9,7 +9,7 @@ import { type Commands, forward, stepControls } from './controls.ts';
 import { BEFORE_REBALANCE, startOf } from './links.ts';
 import { commitCost, design, guarantees, program, storageCost } from './panels.ts';
 import { PatternsRun } from './patterns-run.ts';
-import { result } from './result.ts';
+import { guidedResult } from './result.ts';
 import { endOf, isTopicAddress, type Run } from './run.ts';
 import { sources } from './sources.ts';
 
@@ -60,13 +60,13 @@ export class PatternsSimulator extends PatternsRun {
     const stage = pattern === 'rebalance' && guide ? words.guide.stages[guide.stage] : undefined;
     const next = forward(screen, commands, words);
     const controls = lab.withWayBack({
-      ...stepControls(screen, undefined, commands, words, text),
+      ...stepControls(screen, commands, words),
       forward: next ?? lab.backToStop(pattern) ?? lab.onward(() => this.open(startOf(pattern))),
       share: { run: lab.share },
     });
     const main = html`<div class="simulation">
       ${this.picture('experiment', stage?.title ?? words.ownRun)}
-      ${dock(player.isPlaying ? undefined : result(screen, undefined, words), this.resultCount, controls, text)}
+      ${dock(player.isPlaying ? undefined : guidedResult(screen, words), this.resultCount, controls, text)}
     </div>`;
     if (lab.compact) return html`${main} ${this.#fold.render(this.#editor())}`;
     const isGuiding = pattern === 'rebalance' && (player.isPlaying || next);

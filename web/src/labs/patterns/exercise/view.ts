@@ -11,7 +11,7 @@ import { stepControls } from '../controls.ts';
 import { preventionOf } from '../fault-runs.ts';
 import { commitCost, guarantees, program, storageCost } from '../panels.ts';
 import { PatternsRun } from '../patterns-run.ts';
-import { failuresOf, result } from '../result.ts';
+import { failuresOf, latestEvent } from '../result.ts';
 import { counterexampleOf, endOf, type Run } from '../run.ts';
 import type { ExerciseState } from './phase.ts';
 import { answerList, optionList, optionListStyles, questionsOf, questionWith } from './questions.ts';
@@ -80,14 +80,26 @@ export class PatternsExercise extends PatternsRun {
     return { forward: faultyChoice && { name: 'change-answer', label, run: () => this.#ask(faulty) } };
   }
 
+  /** The failure is a goal here, so it has no colour. */
+  #reproductionDock(): unknown {
+    const { screen, words, player, lab, commands } = this;
+    const isRunning = !screen.is_finished;
+    const said = { code: '', words: latestEvent(screen, words.exercise.missed, words), tone: '' } as const;
+    const shared = stepControls(screen, commands, words);
+    const controls: Controls = {
+      ...shared,
+      forward: isRunning ? undefined : { name: 'again', label: lab.text.actions.again, run: commands.reset },
+      play: { run: commands.finish, isPlaying: false, isEnabled: isRunning && screen.log.length > 0 },
+      step: shared.step && { ...shared.step, isPrimary: isRunning },
+    };
+    return dock(player.isPlaying ? undefined : said, this.resultCount, controls, lab.text);
+  }
+
   #dock(): unknown {
     const { screen, words, player, lab, resultCount } = this;
     const { phase } = this.#state();
     const setting = questionsOf(screen)[this.#index];
-    if (phase === 'reproduce' || !setting) {
-      const said = player.isPlaying ? undefined : result(screen, 'reproduce', words);
-      return dock(said, resultCount, stepControls(screen, 'reproduce', this.commands, words, lab.text), lab.text);
-    }
+    if (phase === 'reproduce' || !setting) return this.#reproductionDock();
     if (phase !== 'asking') {
       const sound = { code: '', verdict: words.exercise.sound, words: '', tone: 'good', isPartial: true } as const;
       return dock(phase === 'sound' ? sound : undefined, resultCount, this.#waysOn(), lab.text, { isPending: player.isPlaying });
