@@ -137,7 +137,14 @@ test('a safe design above its limit leads back to the choice that costs too much
   await reproduce(page, 's2~r');
   await press(page, 'each-record');
   await expect(feedback(page)).toContainText('it takes six commits');
-  await press(page, 'change-answer', 'after-batch', 'next-question', 'idempotent-handler');
+  await press(page, 'change-answer', 'after-batch', 'next-question', 'plain-handler');
+  await page.locator('[data-setting]').first().click();
+  await press(page, 'each-record');
+  await page.locator('[data-setting]').last().click();
+  await press(page, 'idempotent-handler');
+  await expect(page.locator('.guarantees')).toBeVisible();
+  await expect(feedback(page)).toContainText('it takes six commits');
+  await press(page, 'change-answer', 'after-batch');
   await expect(feedback(page)).toContainText('Solved.');
   await expect(codeField(page)).toHaveValue(/^dlq1\.rebalance-batch\./);
 });
